@@ -33,6 +33,19 @@ it.each([
   expect(await problemsOf('<button class="wide"></button>')).toContain("1280 px, light: button-name");
 });
 
+it("finds a registry key in place of a name, but not in an address, a file's name or code", async () => {
+  await using browser = await launchBrowser();
+  const page = await browser.newPage();
+  await page.setContent(`<!doctype html><html lang="vi"><title>Trang</title><main><h1>Trang</h1>
+    <p>ho-so<wbr>@htx-mau.example, bao-cao.pdf, 22-0013, <code>htx-mau</code></p>
+    <details><summary>Gia Lai</summary>Kế toán · htx-nam-yang, cụm tay-nguyen.</details></main>`);
+
+  expect((await findPageProblems(page)).filter((problem) => problem.startsWith("360 px: shows"))).toEqual([
+    "360 px: shows the key “htx-nam-yang” in place of a name",
+    "360 px: shows the key “tay-nguyen” in place of a name",
+  ]);
+});
+
 it("waits for the rest of a page that is still arriving", async () => {
   await using server = createServer((_request, response) => {
     response.writeHead(200, { "content-type": "text/html", connection: "close" });

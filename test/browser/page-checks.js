@@ -121,11 +121,39 @@ const rawTextProblems = () =>
     ([text]) => `shows “${text}”`,
   );
 
+/**
+ * A registry key is a word such as `htx-nam-yang`. Vietnamese joins no words by hyphens, but English does, so an English
+ * page is searched only for the keys of units and people. Folded text counts. A key that is meant belongs in `<code>`.
+ */
+const registryKeyProblems = () => {
+  const isKey = document.documentElement.lang === "vi" ? /^[a-z]+(-[a-z\d]+)+$/ : /^(htx|lien-minh|lm|p)(-[a-z\d]+)+$/;
+  // A long address is split at its break points, and its parts would look like keys.
+  const { body } = document.cloneNode(true);
+  for (const breakPoint of body.querySelectorAll("wbr")) breakPoint.remove();
+  body.normalize();
+
+  const keys = new Set();
+  const texts = document.createTreeWalker(body, NodeFilter.SHOW_TEXT);
+  for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+    if (text.parentElement.closest("code, pre, textarea, script, noscript, body [lang=en]")) continue;
+    for (const word of text.data.split(/[\s,;()“”]|[.:](?!\S)/)) if (isKey.test(word)) keys.add(word);
+  }
+
+  // People type the command's name, and a session's id when they check a receipt.
+  const isMeant = /^(suy-ton|s-[a-z\d]{16})$/;
+  return [...keys].filter((key) => !isMeant.test(key)).map((key) => `shows the key “${key}” in place of a name`);
+};
+
 /** Reports what breaks the rules of functions/platform/README.md, "Style a page". Needs the light colours. */
 globalThis.styleProblems = () =>
-  [globalThis.headerProblems, markerProblems, buttonProblems, looseLinkProblems, rawTextProblems].flatMap((check) =>
-    check(),
-  );
+  [
+    globalThis.headerProblems,
+    markerProblems,
+    buttonProblems,
+    looseLinkProblems,
+    rawTextProblems,
+    registryKeyProblems,
+  ].flatMap((check) => check());
 
 /** Reports text in a column so narrow that it has only a few letters on each line. */
 globalThis.squeezedTextProblems = () => {
