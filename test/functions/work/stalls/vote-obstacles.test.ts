@@ -1,5 +1,6 @@
 // @module-tag premerge
 
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
@@ -17,6 +18,7 @@ import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
+import { readTraceTurn } from "#test/support/stated-turns.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {
@@ -155,6 +157,8 @@ it("a nomination that comes after the cluster's last flag stalls until there is 
     text: "Kết thúc vì hết suất",
     href: `/desk/nominations/${anId("n", 2)}/refuse`,
   });
+  expect(readTraceTurn(parse(String(dossier.body)))).toMatchObject({ people: [signedInAs("desk").person.name] });
+  expect((await deps.nominations.find(anId("n", 2)))?.holder?.role).toBe("cluster-voter");
   await setFlags(2);
   expect(await sweepAndRead()).toEqual(waiting);
 });
