@@ -191,6 +191,21 @@ it("unfolds a nominee's dossier inside the ballot on a phone, and opens its pape
   expect(await (await opened).locator("main .as-typed").innerText()).toMatch(/báo cáo thành tích/i);
 });
 
+it("shows a paper on a phone's screen as soon as the dossier is unfolded", async () => {
+  await using visit = await openBrowserPage(browser, url);
+  const { page } = visit;
+  await page.goto(links.ballot);
+  const nominee = page.locator("form.ballot section").first();
+  await nominee.locator("summary").click();
+
+  const firstPaper = nominee.frameLocator("iframe").locator(".papers summary").first();
+  const isAboveBar = async () => {
+    const [paper, bar] = [(await firstPaper.boundingBox())!, (await page.locator(".tally").boundingBox())!];
+    return paper.y > 0 && paper.y + paper.height < bar.y;
+  };
+  await expect.poll(isAboveBar, { timeout: 30_000 }).toBe(true);
+});
+
 it("lets only the framed replies be framed, and only by this site", async () => {
   await using visit = await openBrowserPage(browser, url);
   const { page } = visit;

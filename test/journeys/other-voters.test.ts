@@ -51,8 +51,8 @@ it("lets a cluster's other members answer as the visitor did, and shows her the 
   expect(sessionPage.text).toContain("Cho các thành viên khác trả lời như tôi");
 
   const result = await acceptOffer(receipt);
-  expect(result.text).toMatch(/Đắk Lắk\W+Được chọn\W+Đạt: 4\/4/u);
-  expect(result.text).toMatch(/Pô Kô\W+Không được chọn\W+Không đạt: 0\/4/u);
+  expect(result.text).toMatch(/Đắk Lắk\W+Được chọn\n(?:.*\n){1,2}Đồng ý 4/u);
+  expect(result.text).toMatch(/Pô Kô\W+Không được chọn\n.*\n.*\nKhông đồng ý 4/u);
   expect(result.forms.some(isOffer)).toBe(false);
   expect((await acceptOffer(receipt)).text).toBe(result.text);
 });

@@ -59,11 +59,11 @@ describe("a cluster of five with a tie at the last place", () => {
   it("fills its places in round two, which only ranks, closing once everyone has voted", async () => {
     const text = await pageOf(cluster, leader);
     for (const line of [
-      /Công bằng Pô Kô Được chọn\n.*\nĐồng ý 4 Không xét 1 Cần đạt 1\/4/,
-      /Liên minh HTX tỉnh Đắk Lắk Được chọn\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
-      /đan len Quý Anh Được chọn\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
-      /Thuận An Không được chọn\n.*\nKhông đồng ý 4 Không xét 1 Cần đạt 2\/4/,
-      /Diên Hồng Không được chọn\nĐủ phiếu \(2\/3\).*\nĐồng ý 2 Không đồng ý 1 Không xét 2 Cần đạt 1\/3/,
+      /Công bằng Pô Kô Được chọn\n.*\n.*\nĐồng ý 4 Không xét 1 Cần đạt 1\/4/,
+      /Liên minh HTX tỉnh Đắk Lắk Được chọn\n.*\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
+      /đan len Quý Anh Được chọn\n.*\n.*\nĐồng ý 3 Không xét 2 Cần đạt 1\/3/,
+      /Thuận An Không được chọn\n.*\n.*\nKhông đồng ý 4 Không xét 1 Cần đạt 2\/4/,
+      /Diên Hồng Không được chọn\nGia Lai\nĐủ phiếu, nhưng.*\nĐồng ý 2 Không đồng ý 1 Không xét 2 Cần đạt 1\/3/,
     ]) {
       expect(text).toMatch(line);
     }
@@ -84,8 +84,8 @@ describe("a cluster of five with a tie at the last place", () => {
 describe("a tie that remains after the second round", () => {
   it("is settled once, through a link, by a chair from no tied nominee's province", async () => {
     const text = await pageOf(tie, leader);
-    expect(text).toMatch(/Nam Yang Được chọn\nVẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
-    expect(text).toMatch(/Quý Anh Không được chọn\nVẫn xếp ngang nhau \(3\/3 phiếu đồng ý\)/);
+    expect(text).toMatch(/Nam Yang Được chọn\n.*\nXếp ngang nhau, nên Chủ tịch Hội đồng/);
+    expect(text).toMatch(/Quý Anh Không được chọn\n.*\nXếp ngang nhau, nên Chủ tịch Hội đồng/);
     await expect(settleTie(season.url, tie.chair, chosenByChair(), "Ý khác.")).rejects.toThrow("no such form");
     expect((await rawRequest(season.url + tie.chair)).text).toContain(chairReason);
   });
@@ -95,6 +95,7 @@ describe("a tie that remains after the second round", () => {
     expect(text).toContain("vẫn bằng nhau ở vị trí cuối cùng, còn 02 chỗ: HTX đan len Quý Anh; HTX Nam Yang");
     expect(text).toMatch(/Phạm Văn Nhất, được mời quyết định thay chủ tọa, .* chọn: HTX Nam Yang; Liên/);
     expect(text).toContain(`Lý do: ${chairReason}`);
+    expect(text).toContain("Quyết định của Chủ tịch Hội đồng Thi đua - Khen thưởng");
   });
 });
 
@@ -104,8 +105,10 @@ describe("a council of fifteen", () => {
     const text = await pageOf(council, demoUsers.desk);
     expect(text).toContain("14 trên 15");
     expect(text).toMatch(/Siu Được Được chọn\n.*\nĐồng ý 11 Không đồng ý 2 Không xét 1 Vắng 1 Cần đạt 8\/14/);
-    expect(text).toMatch(/Y Bổ Sung Trả lại để bổ sung\n.*\nĐồng ý 7 Trả lại 5 Không ý kiến 2 Vắng 1 Cần đạt 8\/15/);
-    expect(text).toMatch(/K’ Chưa Đạt Không được chọn\n.*\nĐồng ý 6 Không đồng ý 8 Vắng 1 Cần đạt 8\/15/);
+    expect(text).toMatch(
+      /Y Bổ Sung Trả lại để bổ sung\n.*\n.*\nĐồng ý 7 Trả lại 5 Không ý kiến 2 Vắng 1 Cần đạt 8\/15/,
+    );
+    expect(text).toMatch(/K’ Chưa Đạt Không được chọn\n.*\n.*\nĐồng ý 6 Không đồng ý 8 Vắng 1 Cần đạt 8\/15/);
   });
 
   it("records written opinions, who entered them, the deputy and the totals in the minutes", async () => {
@@ -132,7 +135,7 @@ describe("an early closing by the desk", () => {
     expect(early.refused.text).toContain("Chưa thể đóng trước giờ");
     const text = await pageOf(early, demoUsers.desk);
     for (const name of ["Siu Còn Lại", "Y Xin Rút"])
-      expect(text).toMatch(new RegExp(`${name} Không được chọn\nHồ sơ đã được rút`));
+      expect(text).toMatch(new RegExp(`${name} Không được chọn\n.*\nHồ sơ đã được rút`));
     expect(await minutesOf(early, demoUsers.desk)).toMatch(
       /Đóng trước giờ: lúc .*, thay cho 17 giờ 00, ngày 31 tháng 10 năm 2022/,
     );

@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.3311b28183b3.css",
+  stylesheet: "/assets/stylesheet.a870f011d8f0.css",
   wordText: "/assets/word-text.751484657810.css",
   upload: "/assets/upload.b34551e745e7.js",
   compare: "/assets/compare.87722795690f.js",
@@ -11,7 +11,7 @@ export const assetPaths = {
   passkey: "/assets/passkey.4afd56fb0160.js",
   pending: "/assets/pending.ba35960d02ff.js",
   points: "/assets/points.428b4c7d93a1.js",
-  viewer: "/assets/viewer.34724d696cd5.js",
+  viewer: "/assets/viewer.270d2d66e94b.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

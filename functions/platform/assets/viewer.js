@@ -26,6 +26,10 @@
   document.addEventListener("toggle", loadVisible, true);
   loadVisible();
 
+  // A dossier unfolds below a ballot's answers, which on a phone is below the screen.
+  for (const fold of document.querySelectorAll(".nominee-folds details"))
+    fold.addEventListener("toggle", () => fold.open && fold.scrollIntoView({ block: "nearest" }));
+
   // A fitted page makes its frame as high as itself, so that nothing scrolls inside the page.
   const fitted = document.querySelector("main.fitted");
   if (fitted && frameElement)

@@ -15,9 +15,9 @@ import { FormField } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
-import { namesUnit } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
+import { listCandidateFacts, listPost } from "../session/view/candidate-facts.rules.ts";
 import { orderByAward } from "./award-groups.rules.ts";
 import { type BallotPaper, concernsOf, votableCandidates, whyNotVotable } from "./ballot.rules.ts";
 import { groupMessages } from "./groups/groups.messages.ts";
@@ -61,7 +61,7 @@ export function BallotQuestions({ paper, ...rest }: Props) {
 const listRoster = (paper: BallotPaper, candidates: readonly Candidate[]) =>
   candidates.map((one) => ({
     ...one,
-    about: [...listPost(one), one.province].join(", "),
+    about: listCandidateFacts(one).join(", "),
     concerns: [...concernsOf(paper, one)],
   }));
 
@@ -189,11 +189,6 @@ const hasError = ({ errors }: FormState, { nominationId }: Candidate): boolean =
 
 const OwnAnswerBadge = () => <span class="tag is-info if-own">{groupMessages[usePageContext().language].hasOwn}</span>;
 
-const listPost = ({ name, position = "", organisationName }: Candidate): string[] =>
-  [position, namesUnit(position, organisationName) ? "" : organisationName].filter(
-    (fact) => fact !== "" && fact !== name,
-  );
-
 function NomineeFold({ isTagged = false, ...props }: NomineeProps & { readonly isTagged?: boolean }) {
   const { paper, candidate, form } = props;
   const concerns = concernsOf(paper, candidate);
@@ -229,7 +224,7 @@ function NomineeCard({ number, ...props }: NomineeProps & { readonly number?: nu
   const { nominationId: id, name, award } = candidate;
   const className = hasLimitedPlaces(candidate) ? "card limited" : "card";
   const ownAward = number === undefined ? [shortAwardName(award)[language]] : [];
-  const facts = [...ownAward, ...listPost(candidate), candidate.province].join(" · ");
+  const facts = [...ownAward, ...listCandidateFacts(candidate)].join(" · ");
   const isWithdrawn = paper.withdrawn.has(id);
   return (
     <section class={isWithdrawn ? "card withdrawn" : className} aria-labelledby={`name-${id}`}>

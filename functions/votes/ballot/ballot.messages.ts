@@ -8,7 +8,8 @@ export const ballotMessages = defineMessages({
   vi: {
     title: "Phiếu bầu",
     round: (round: number) => `Vòng ${round}`,
-    lead: (due: string) => `Phiếu kín. Hạn: ${due}.`,
+    lead: (title: string) => `${title}. Phiếu kín.`,
+    deadline: (due: string) => `Hạn: ${due}.`,
     howTitle: "Cách bỏ phiếu",
     how: "Xin trả lời cho từng đối tượng, xem lại rồi bỏ phiếu. Chưa bấm “Bỏ phiếu” ở trang sau thì chưa có gì được ghi.",
     clusterVotes: (agree: number, basis: number) => `Cụm: ${agree}/${basis} phiếu`,
@@ -121,7 +122,8 @@ export const ballotMessages = defineMessages({
   en: {
     title: "Ballot",
     round: (round: number) => `Round ${round}`,
-    lead: (due: string) => `Secret ballot. Deadline: ${due}.`,
+    lead: (title: string) => `${title}. Secret ballot.`,
+    deadline: (due: string) => `Deadline: ${due}.`,
     howTitle: "How to vote",
     how: "Answer for each nominee, review your answers, then cast your ballot. Nothing is recorded until you press “Cast the ballot” on the next page.",
     clusterVotes: (agree: number, basis: number) => `Cluster: ${agree} of ${basis} agreed`,

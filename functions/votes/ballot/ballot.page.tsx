@@ -60,7 +60,12 @@ export function BallotPage(props: Props) {
         <PageHead
           title={messages.title}
           caption={session.bodyName}
-          lead={`${title}. ${messages.lead(formatDateTime(session.closesAt, pageContext.language))}`}
+          lead={
+            <>
+              {messages.lead(title)}{" "}
+              <strong>{messages.deadline(formatDateTime(session.closesAt, pageContext.language))}</strong>
+            </>
+          }
         />
       </div>
       {representedMember !== undefined && (

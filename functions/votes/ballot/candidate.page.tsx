@@ -1,5 +1,5 @@
 import type { AnsweredObjection } from "#functions/nominations/dossier/objections.rules.ts";
-import { DossierReading } from "#functions/nominations/dossier/view/dossier-reading.page.tsx";
+import { DossierPapers, DossierSummary } from "#functions/nominations/dossier/view/dossier-reading.page.tsx";
 import { ConsultationsSection, PublicObjections } from "#functions/nominations/dossier/view/questions.page.tsx";
 import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { ResubmissionCard } from "#functions/nominations/dossier/view/resubmission.page.tsx";
@@ -18,8 +18,10 @@ import type { Concern } from "#schemas/nominations/concern.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import type { Pledge } from "#schemas/registry/pledge.ts";
+import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import type { Candidate, EarlierAwards } from "#schemas/votes/session.ts";
 import { ConferenceMinutes, type MinutedMeeting } from "../bloc-meeting/conference-minutes.page.tsx";
+import { listCandidateFacts } from "../session/view/candidate-facts.rules.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 
 type Props = {
@@ -48,52 +50,50 @@ type Props = {
 
 /** Renders a nominee's dossier for a voter, in the version that was current when the list was fixed. */
 export function CandidatePage(props: Props) {
-  const pageContext = usePageContext();
-  const { candidate, isFramed } = props;
-  const { language } = pageContext;
-  const { name, award, organisationName, province, appraisedScore } = candidate;
-  const facts = [
-    ...(organisationName === name ? [] : [organisationName]),
-    province,
-    ...(appraisedScore === undefined ? [] : [ballotMessages[language].score(appraisedScore)]),
-  ];
-  const content = (
-    <>
+  const { language } = usePageContext();
+  const { candidate } = props;
+  const { name, award } = candidate;
+
+  // The ballot around the frame already describes the nominee, and shows her concerns before the answers.
+  if (props.isFramed)
+    return (
+      <FramedLayout title={name}>
+        <h1>{name}</h1>
+        <CandidateDossier {...props} />
+      </FramedLayout>
+    );
+
+  return (
+    <Layout title={name} script="viewer">
       <PageHead
         title={name}
         caption={withReference(awardTitle(award, language), props.nomination ?? candidate, language)}
-        lead={facts.join(" · ")}
+        lead={listCandidateFacts(candidate).join(" · ")}
       />
-      <ResubmissionCard resubmission={props.resubmission} award={award} at={`${pagePathname(pageContext)}/files`} />
-      <DossierReading
-        award={award}
-        nomination={props.nomination}
-        concerns={props.concerns}
-        dossier={props.dossier}
-        merit={candidate.merit}
-        files={props.files}
-        at={`${pagePathname(pageContext)}/files`}
-        scores={props.scores}
-        results={props.results ?? []}
-        pledge={props.pledge}
-        history={props.history}
-        declaredAwards={candidate.declaredAwards}
-      />
-      <RequestsSection
-        requests={props.requests ?? []}
-        fileUrl={(file) => `${pagePathname(pageContext)}/files/${file}`}
-      />
-      {props.conference && <ConferenceMinutes {...props.conference} at={`${pagePathname(pageContext)}/files`} />}
+      <CandidateDossier {...props} leadsWithSummary={props.concerns.some(needsOwnAnswer)} />
+      <p class="hint">{ballotMessages[language].back}</p>
+    </Layout>
+  );
+}
+
+/** A voter opens a dossier to read its papers, so they come first unless the summary has a serious concern to show. */
+function CandidateDossier({ leadsWithSummary = false, ...props }: Props & { readonly leadsWithSummary?: boolean }) {
+  const { candidate, nomination, results = [], requests = [] } = props;
+  const { award, merit, declaredAwards } = candidate;
+  const at = `${pagePathname(usePageContext())}/files`;
+  const reading = { ...props, award, merit, declaredAwards, nomination, results, at };
+  const summary = <DossierSummary {...reading} />;
+
+  return (
+    <>
+      {leadsWithSummary && summary}
+      <DossierPapers {...reading} />
+      <ResubmissionCard resubmission={props.resubmission} award={award} at={at} />
+      {!leadsWithSummary && summary}
+      <RequestsSection requests={requests} fileUrl={(file) => `${at}/${file}`} />
+      {props.conference && <ConferenceMinutes {...props.conference} at={at} />}
       <ConsultationsSection consulted={props.consulted} />
       <PublicObjections objections={props.objections} />
     </>
-  );
-  return isFramed ? (
-    <FramedLayout title={name}>{content}</FramedLayout>
-  ) : (
-    <Layout title={name} script="viewer">
-      {content}
-      <p class="hint">{ballotMessages[language].back}</p>
-    </Layout>
   );
 }

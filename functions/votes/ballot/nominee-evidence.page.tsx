@@ -106,11 +106,11 @@ export function NomineeFolds({ session, candidate, hasPane, requestCounts = [] }
     </Fold>
   );
   return (
-    <>
+    <div class="nominee-folds">
       {hasPane ? <div class="narrow-only">{dossier}</div> : dossier}
       {session.body === "council" && (
         <RequestsFold candidate={candidate} count={requestCounts.find(({ nominationId }) => nominationId === id)} />
       )}
-    </>
+    </div>
   );
 }

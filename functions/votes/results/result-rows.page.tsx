@@ -5,9 +5,12 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { type IconName, StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { sessionMessages } from "../session/sessions.messages.ts";
+import { listCandidateFacts } from "../session/view/candidate-facts.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
+import { resultNotes } from "./result-notes.messages.ts";
 import { describeResult, finalResults, resultAward, sortChosenFirst } from "./results.rules.ts";
 import type { PublishedResult } from "./secrecy.rules.ts";
 
@@ -57,21 +60,24 @@ type RowsProps = Props & { readonly results: readonly PublishedResult[] };
 const countChosen = (results: readonly PublishedResult[]): number =>
   results.filter(({ outcome }) => outcome === "chosen").length;
 
-/** The share chosen for each award, then one fold for each outcome. Only a few chosen names are unfolded. */
+/** The share chosen for each of several awards, then one fold for each outcome. Only a few chosen names are unfolded. */
 function LongResult({ session, results }: RowsProps) {
   const { language } = usePageContext();
   const { outcomes } = voteMessages[language];
+  const byAward = [...Map.groupBy(results, resultAward)];
   const render = (part: readonly PublishedResult[]) => <ResultRows session={session} results={part} />;
   return (
     <div class="folded-list">
-      <dl class="totals">
-        {[...Map.groupBy(results, resultAward)].map(([award, all]) => (
-          <div>
-            <dt>{`${shortAwardName(award)[language]}: ${outcomes.chosen}`}</dt>
-            <dd>{`${countChosen(all)}/${all.length}`}</dd>
-          </div>
-        ))}
-      </dl>
+      {byAward.length > 1 && (
+        <dl class="totals">
+          {byAward.map(([award, all]) => (
+            <div>
+              <dt>{`${shortAwardName(award)[language]}: ${outcomes.chosen}`}</dt>
+              <dd>{`${countChosen(all)}/${all.length}`}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
       {[...Map.groupBy(results, ({ outcome }) => outcome)].map(([outcome, part]) =>
         outcome === "chosen" && part.length <= maxUnfoldedItems ? (
           render(part)
@@ -96,28 +102,44 @@ function ResultRows({ session, results }: RowsProps) {
   const awards = results.map(resultAward);
   return (
     <>
-      {results.map((result, index) => {
-        const { nominationId, name, outcome, rank, why } = result;
-        const score = session.candidates.find((one) => one.nominationId === nominationId)?.appraisedScore;
-        return (
-          <>
-            {awards[index] !== awards[index - 1] && <h3 class="over">{awardTitle(resultAward(result), language)}</h3>}
-            <div class="result">
-              <div>
-                <strong>{name}</strong>{" "}
-                <StateTag shape={outcomeShapes[outcome]} text={voteMessages[language].outcomes[outcome]} />
-                <p class="facts">
-                  {describeResult(result, session.results.length, language)}
-                  {rank !== undefined && why !== "beyond-quota" && ` ${sessionMessages[language].show.rank(rank)}`}
-                </p>
-              </div>
-              <Counts result={result} score={rank === undefined ? undefined : score} />
-            </div>
-          </>
-        );
-      })}
+      {results.map((result, index) => (
+        <>
+          {awards[index] !== awards[index - 1] && <h3 class="over">{awardTitle(resultAward(result), language)}</h3>}
+          <ResultRow session={session} result={result} />
+        </>
+      ))}
     </>
   );
+}
+
+function ResultRow({ session, result }: Props & { readonly result: PublishedResult }) {
+  const { language } = usePageContext();
+  const { nominationId, name, outcome, rank } = result;
+  const candidate = session.candidates.find((one) => one.nominationId === nominationId);
+  const notes = [
+    explainResult(session, result, language),
+    rank === undefined ? undefined : sessionMessages[language].show.rank(rank),
+  ].filter((note) => note !== undefined);
+
+  return (
+    <div class="result">
+      <div class="nominee">
+        <strong>{name}</strong>{" "}
+        <StateTag shape={outcomeShapes[outcome]} text={voteMessages[language].outcomes[outcome]} />
+        {candidate && !result.inBloc && <p class="facts">{listCandidateFacts(candidate).join(" · ")}</p>}
+        {notes.length > 0 && <p>{notes.join(" ")}</p>}
+      </div>
+      <Counts result={result} score={rank === undefined ? undefined : candidate?.appraisedScore} />
+    </div>
+  );
+}
+
+/** Says only what the row's figures do not. A plain pass needs no words. */
+function explainResult(session: Session, result: PublishedResult, language: Language): string | undefined {
+  const sentence = describeResult(result, session.results.length, language);
+  if (result.withheld) return sentence;
+  if (result.why === "passed") return undefined;
+  return resultNotes[language][result.why]?.(result) ?? sentence;
 }
 
 /** Returns follow agreements, so that the bar shows whether together they reach the number needed. */

@@ -49,7 +49,7 @@ type Props = {
   readonly children?: Child;
 };
 
-/** Renders a dossier in one column, for a voter or the signer. The review sets the two parts side by side. */
+/** Renders a dossier in one column, for the signer. The review sets the two parts side by side. */
 export const DossierReading = (props: Props) => (
   <>
     <DossierSummary {...props} />

@@ -78,8 +78,8 @@ export function SessionPage(props: Props) {
       {confirmedAction !== undefined && (
         <Notice kind="done" title={sessionActionMessages[language][confirmedAction].success} />
       )}
-      {props.nextVote && <NextVoteNotice session={session} {...props.nextVote} />}
       {session.state === "announced" && <ResultCard session={session} />}
+      {props.nextVote && <NextVoteNotice session={session} {...props.nextVote} />}
       <StateNotice {...props} />
       {props.silence && (
         <SilentVoteNotice
@@ -144,11 +144,12 @@ function DetailsBeforeResult(props: Props) {
   );
 }
 
-/** While the session is open, the turnout has a card of its own. */
+/** An open session and an announced result state the turnout in their own cards. */
 function FactsFold(props: Props) {
   const { language } = usePageContext();
   const { session, seasonName } = props;
-  const summary = session.state === "open" ? seasonName : `${seasonName} · ${describeTurnout(props, language)}`;
+  const isTurnoutShown = session.state === "open" || session.state === "announced";
+  const summary = isTurnoutShown ? seasonName : `${seasonName} · ${describeTurnout(props, language)}`;
 
   return (
     <Fold title={sessionMessages[language].show.facts} result={summary}>

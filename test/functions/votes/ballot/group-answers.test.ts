@@ -84,7 +84,7 @@ it("counts group answers like single ones, and leads with how many were chosen",
   const { results } = await deps.loadSession(1);
   expect(results[0]?.candidates.map(({ agree }) => agree)).toEqual(numbers.map((number) => (number === 5 ? 0 : 5)));
   const [unfolded] = (await send()).html.split("<details");
-  expect(unfolded).toContain("Được chọn</dt><dd>15/16<");
+  expect(unfolded).toContain("15 đối tượng được chọn");
   expect(unfolded).not.toContain("Tổ 5");
 });
 

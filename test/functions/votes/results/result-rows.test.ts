@@ -2,7 +2,7 @@ import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { ResultCard } from "#functions/votes/results/result-rows.page.tsx";
 import { aSessionWithResults, type Vote } from "#test/support/a-session-with-results.ts";
-import { aSession } from "#test/support/a-session.ts";
+import { aCandidate, aSession } from "#test/support/a-session.ts";
 import { renderPage } from "#test/support/render-component.tsx";
 
 function renderRows(votes: readonly Vote[]) {
@@ -14,6 +14,29 @@ const votes = [["agree", "agree"], ["disagree", "agree"], ["disagree", "agree"],
 
 it("names every nominee, the chosen first", () => {
   expect(renderRows(votes).map((row) => row.querySelector("strong")?.text)).toEqual(["HTX số 2", "HTX số 1"]);
+});
+
+it("states the counts only beside the bar", () => {
+  const notes = renderRows(votes).map((row) => row.querySelector(".nominee > p:not(.facts)")?.text);
+  expect(notes).toEqual(["Rank 1.", "Too few members agreed."]);
+});
+
+it.each([
+  ["Kế toán", "Kế toán · HTX Mẫu · Gia Lai"],
+  ["Giám đốc HTX Mẫu", "Giám đốc HTX Mẫu · Gia Lai"],
+])("names the unit of a %s once", (position, facts) => {
+  const person = aCandidate(1, {
+    kind: "individual",
+    name: "Y Mẫu",
+    position,
+    organisationName: "HTX Mẫu",
+    province: "Gia Lai",
+  });
+  const open = aSession({ voters: 3 }, { candidates: [person] });
+  const session = aSessionWithResults(open, [{ votes: [["agree"], ["agree"], ["agree"]] }]);
+  expect(parse(renderPage(ResultCard, { session }, { language: "vi" })).querySelector(".nominee .facts")?.text).toBe(
+    facts,
+  );
 });
 
 it("draws each answer's share and the number needed, and leaves out a count of zero", () => {
@@ -57,7 +80,19 @@ it.each([
   const card = parse(renderPage(ResultCard, { session }, { language: "en" }));
   const listTexts = (selector: string) => card.querySelectorAll(selector).map(({ text }) => text.trim());
 
-  expect(listTexts(".totals dd")).toEqual([`${chosen}/20`]);
+  expect(listTexts("h2, .totals dd")).toEqual([expect.stringContaining(String(chosen))]);
   expect(listTexts(".folded-list > .result > div > strong")).toEqual(unfolded);
   expect(listTexts(".folded-list > details > summary")).toEqual(folds);
+});
+
+it("gives each award of a long result its own total", () => {
+  const candidates = Array.from({ length: 20 }, (_, index) =>
+    aCandidate(index + 1, { award: index < 5 ? "MERIT_BCH" : "MERIT_CHAIR" }),
+  );
+  const ballot = candidates.map((_, index) => (index < 18 ? "agree" : "disagree"));
+  const open = aSession({ voters: 3 }, { candidates, body: "council" });
+  const session = aSessionWithResults(open, [{ votes: [ballot, ballot, ballot] }]);
+
+  const totals = parse(renderPage(ResultCard, { session }, { language: "en" })).querySelectorAll(".totals dd");
+  expect(totals.map(({ text }) => text)).toEqual(["5/5", "13/15"]);
 });

@@ -274,9 +274,9 @@ describe("one session, in order", { shuffle: false }, () => {
       expect((await fetchSessionAs("desk")).result).toBeUndefined();
       await deps.steps.announce({ sessionId: anId("s", 1) });
       const page = String((await showSessionAs("desk", `/sessions/${anId("s", 1)}`)).body);
-      expect(page).toContain("Đạt: 4/4 phiếu đồng ý, cần ít nhất 3.");
+      expect(page).toContain("Đồng ý <strong>4</strong>");
       expect(page.match(/Xếp thứ \d+/g)).toEqual(["Xếp thứ 1"]);
-      expect(page).toContain("Không đạt: 2/4 phiếu đồng ý, cần ít nhất 3.");
+      expect(page).toContain("Không đủ phiếu đồng ý.");
       expect(page).toContain("Mọi phiếu đều giống nhau đối với: HTX kon-tum");
       const { results } = await deps.loadSession(1);
       const { result } = await fetchSessionAs("desk");
@@ -285,7 +285,7 @@ describe("one session, in order", { shuffle: false }, () => {
         { agree: 2, disagree: 2, outcome: "not-chosen" },
         { agree: 4, needed: 3, basis: 4, rank: 1, outcome: "chosen" },
       ]);
-      expect(page).toContain(result?.nominees[0]?.sentence);
+      expect(result?.nominees[0]?.sentence).toBe("Không đạt: 2/4 phiếu đồng ý, cần ít nhất 3.");
       const resultJson = JSON.stringify(result);
       for (const { code } of results[0]!.candidates.flatMap(({ entries }) => entries)) {
         expect(resultJson).not.toContain(code);
