@@ -72,7 +72,7 @@ const vi = (daysOf: DaysOf, page = namePages("vi"), button = nameButtons("vi")) 
   mistakes: {
     "Ghi sai đợt xét, hoặc cần gia hạn": lines`
       Mở đợt xét ở trang ${page.seasons}, chọn ${button.editSeason}.
-      Ghi nội dung đúng và lý do, rồi bấm ${button.season.edit.act}.
+      Ghi nội dung đúng và lý do, rồi bấm ${button.season.edit.act}. Hội đồng họp muộn thì ghi ngày họp ở đây, để hồ sơ không bị tính quá hạn.
       Sai năm hoặc loại đợt thì bấm ${button.season.remove.title} và mở đợt khác. Chỉ xóa được khi chưa có hồ sơ nào nộp.`,
     "Ghi sai tên, địa chỉ thư": lines`
       Ở trang ${page.roles}, chọn ${button.seat.correct}. Thư về việc đang chờ được gửi tới địa chỉ mới.
@@ -172,7 +172,7 @@ const en = (daysOf: DaysOf, page = namePages("en"), button = nameButtons("en")) 
   mistakes: {
     "A season is wrong, or needs more time": lines`
       Open the season from ${page.seasons} and choose ${button.editSeason}.
-      Correct it, give a reason and press ${button.season.edit.act}.
+      Correct it, give a reason and press ${button.season.edit.act}. If the council meets later, enter its day here, so that dossiers are not overdue.
       If its year or kind is wrong, press ${button.season.remove.title} and open another. That is possible only until a dossier is submitted.`,
     "A name or an email address is wrong": lines`
       On ${page.roles}, choose ${button.seat.correct}. Emails about waiting work go to the new address.

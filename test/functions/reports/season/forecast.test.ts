@@ -42,6 +42,12 @@ describe("the forecast of late dossiers", () => {
     expect(days.at(-1)).toBe(10);
   });
 
+  it("keeps the late rate for a vote that waits months for the council's day", () => {
+    const history = [{ ...pastAnswers("slow", 50, 50), stage: "council-vote" } as const];
+    const waiting = { ...waitingAt("desk", 10), awaited: "council-vote", due: "2022-08-01" } as const;
+    expect(forecastLateNominations([waiting], history, "2022-04-05")[0]?.expected).toBeCloseTo(5, 0);
+  });
+
   it("ignores frozen nominations", () => {
     const { due: _due, ...frozen } = waitingAt("slow", 10);
     expect(forecastLateNominations([frozen], past, "2022-04-05")).toEqual([]);
