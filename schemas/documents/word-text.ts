@@ -7,6 +7,7 @@ export type WordOmission =
   | "chart"
   | "shape"
   | "textBox"
+  | "alignment"
   | "equation"
   | "symbol"
   | "number"

@@ -49,15 +49,16 @@ const decodeVni = (word: string): string =>
     })
     .normalize("NFC");
 
-const decoders = { tcvn3: decodeTcvn3, vni: decodeVni } as const;
+/** Each converts one word, and keeps the letters that its encoding does not have. */
+export const wordDecoders = { tcvn3: decodeTcvn3, vni: decodeVni } as const;
 
 const words = /[\p{L}\p{M}\u00a1-\u00ff]+/gu;
 
 /** Words that say nothing about the encoding: ASCII, a lone sign such as ×, and units such as µm. */
-const neutralWord = /^(?:[a-z]+|.|[µμ][glms])$/iu;
+export const neutralWord = /^(?:[a-z]+|.|[µμ][glms])$/iu;
 
 /** A letter that neither encoding has. Word turns TCVN3's µ into the Greek letter. */
-const unicodeLetter = /(?![\0-\u00ff]|\u03bc)[\p{L}\p{M}]/u;
+export const unicodeLetter = /(?![\0-\u00ff]|\u03bc)[\p{L}\p{M}]/u;
 
 /**
  * Detects the legacy encoding of a text: the one under which nearly all accented words become Vietnamese syllables, and
@@ -87,12 +88,12 @@ export function detectLegacyFont(text: string): LegacyFont | undefined {
  */
 export function convertLegacyFont(text: string, font: LegacyFont | undefined = detectLegacyFont(text)): string {
   if (font === undefined || unicodeLetter.test(text)) return text;
-  const converted = text.replace(words, decoders[font]);
+  const converted = text.replace(words, wordDecoders[font]);
   return font === "tcvn3" ? restoreInitials(converted) : converted;
 }
 
 /** Capitalises a word such as "ánh", which TCVN3 cannot, where every other word has a capital. */
-function restoreInitials(text: string): string {
+export function restoreInitials(text: string): string {
   const tonedInitial = /(?<!\S)(?![a-zăâêôơưđ])\p{Ll}/gu;
   const isName = /\p{Lu}/u.test(text) && !/(?<!\S)[a-zăâêôơưđ]/u.test(text);
   return isName ? text.replace(tonedInitial, (letter) => letter.toUpperCase()) : text;

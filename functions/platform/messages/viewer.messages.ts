@@ -16,7 +16,7 @@ export const viewerMessages = defineMessages({
     files: (count: number) => `${count} tệp`,
     moreFiles: (count: number) => `Xem tiếp ${count} tệp còn lại`,
     textOnly:
-      "Đây là phần chữ và bảng của tệp Word. Hình ảnh, chữ ký, con dấu, màu chữ và bố cục trang có trong tệp gốc.",
+      "Đây là phần chữ và bảng của tệp Word. Hình ảnh, chữ ký, con dấu, đường kẻ ngang, màu chữ và bố cục trang có trong tệp gốc.",
     trackedChanges: "Tệp có những chỗ sửa được theo dõi (Track Changes). Dưới đây là nội dung sau khi sửa.",
     inOriginal: (what: string) => `${what}: xem tệp gốc`,
     omissions: {
@@ -24,6 +24,7 @@ export const viewerMessages = defineMessages({
       chart: "Biểu đồ",
       shape: "Hình vẽ hoặc đường kẻ",
       textBox: "Vị trí của khung chữ",
+      alignment: "Các dòng trong ô của bảng dưới đây có thể lệch hàng",
       equation: "Công thức",
       symbol: "Ký hiệu",
       number: "Số thứ tự",
@@ -50,7 +51,7 @@ export const viewerMessages = defineMessages({
     files: (count) => withCount(count, "file"),
     moreFiles: (count) => `Show ${withCount(count, "more file")}`,
     textOnly:
-      "These are the text and tables of the Word file. Pictures, signatures, seals, colours and the page layout are in the original.",
+      "These are the text and tables of the Word file. Pictures, signatures, seals, level lines, colours and the page layout are in the original.",
     trackedChanges: "The file has tracked changes. This is its text after those changes.",
     inOriginal: (what) => `${what}: see the original`,
     omissions: {
@@ -58,6 +59,7 @@ export const viewerMessages = defineMessages({
       chart: "Chart",
       shape: "Drawing or line",
       textBox: "Position of the text box",
+      alignment: "The lines in the next table’s cells may not be level",
       equation: "Equation",
       symbol: "Symbol",
       number: "Item number",

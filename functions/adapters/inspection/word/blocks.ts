@@ -1,16 +1,30 @@
 import type { WordAside, WordBlock, WordSpan } from "#schemas/documents/word-text.ts";
-import { findChild, isRemoved, listChildren, listContent, readValue, type WordElement } from "./element-tree.ts";
+import {
+  findChild,
+  isRemoved,
+  listChildren,
+  listContent,
+  listDescendants,
+  readValue,
+  type WordElement,
+} from "./element-tree.ts";
 import { tabGap } from "./elements.ts";
 import type { ListCounter, ListLabel } from "./numbering.ts";
 import { readRuns, type RunContext } from "./runs.ts";
-import { createSpanWriter, decodeCharacter } from "./spans.ts";
+import { createSpanWriter, decodeCharacter, textOf } from "./spans.ts";
+import { isEmptyLine } from "./stacked-rows.ts";
 import { findInherited, isShaded } from "./styles.ts";
 import { readTable } from "./tables.ts";
 
 export type BlockContext = RunContext & { readonly countListItem: ListCounter };
 
-/** Reads the paragraphs and tables of the body, or of a cell, text box, note, header or footer. */
+/** Reads the paragraphs and tables of the body, or of a text box, note, header or footer. */
 export function readBlocks(container: WordElement | undefined, context: BlockContext): WordBlock[] {
+  return readWithEmptyLines(container, context).filter((block) => !isEmptyLine(block));
+}
+
+/** In a cell, an empty line may keep a figure level with its item. */
+function readWithEmptyLines(container: WordElement | undefined, context: BlockContext): WordBlock[] {
   const elements = joinRemovedBreaks(listContent(container));
   return Array.from(context.limit.iterate(elements), (element) => readBlock(element, context)).flat();
 }
@@ -37,13 +51,17 @@ function readBlock(element: WordElement, context: BlockContext): WordBlock[] {
   if (element.name === "p") return readParagraph(element, context);
   if (element.name === "tbl") {
     context.limit.countElement();
-    return [readTable(element, context, (cell, surroundings) => readBlocks(cell, { ...context, ...surroundings }))];
+    return readTable(element, context, (cell, surroundings) =>
+      readWithEmptyLines(cell, { ...context, ...surroundings }),
+    );
   }
 
   // An equation or an unknown element may stand between paragraphs.
   const { spans, textBoxes } = readRuns([element], context);
   return [...toParagraph(spans), ...readTextBoxes(textBoxes, context)];
 }
+
+const emptyLine: WordBlock = { kind: "paragraph", spans: [], listLevel: 0 };
 
 function readParagraph(paragraph: WordElement, outer: BlockContext): WordBlock[] {
   const paragraphStyles = outer.styles.listChain("paragraph", readValue(paragraph, "pPr", "pStyle"));
@@ -55,6 +73,8 @@ function readParagraph(paragraph: WordElement, outer: BlockContext): WordBlock[]
 
   const label = context.countListItem(paragraph, paragraphStyles);
   const labelSpans = label ? readLabel(label, paragraph, context) : [];
+  if (spans.length + labelSpans.length === 0)
+    return [paragraph, ...listDescendants(paragraph, "br", "cr")].map(() => emptyLine);
   return [...toParagraph(prependLabel(labelSpans, spans), label?.level), ...readTextBoxes(textBoxes, outer)];
 }
 
@@ -73,7 +93,7 @@ function readLabel(
   const format = context.styles.resolveFormat([definition, ...listChildren(paragraph, "pPr")], context);
   if (context.styles.resolveFormat([definition], context).isHidden) return [];
 
-  const spans = createSpanWriter(context.limit);
+  const spans = createSpanWriter(context.limit, context.decodeLegacyText);
   if (text === undefined) spans.addOmission(isBullet ? "symbol" : "number");
   else if (isBullet)
     spans.addSign(`${Array.from(text, (sign) => decodeCharacter(sign, format) ?? "•").join("")} `, format);
@@ -87,8 +107,6 @@ function prependLabel(label: readonly WordSpan[], spans: readonly WordSpan[]): W
   const gap: WordSpan[] = areFiguresAdjacent ? [{ kind: "text", text: tabGap, formats: [] }] : [];
   return [...label, ...gap, ...spans];
 }
-
-const textOf = (span: WordSpan | undefined): string => (span?.kind === "text" ? span.text : "");
 
 const toParagraph = (spans: readonly WordSpan[], listLevel = 0): WordBlock[] =>
   spans.length > 0 ? [{ kind: "paragraph", spans, listLevel }] : [];

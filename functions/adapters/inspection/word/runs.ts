@@ -3,8 +3,10 @@ import { describeDrawing } from "./drawings.ts";
 import { findChild, isEmpty, isOmitted, isOn, listContent, type WordElement } from "./element-tree.ts";
 import { characters, omittedElements } from "./elements.ts";
 import { type Field, writeComputedField } from "./fields.ts";
+import type { LegacyDecoder } from "./legacy-text.ts";
+import { isOnlyLevelLines, mayStrikeText } from "./level-lines.ts";
 import type { WordNotes } from "./notes.ts";
-import { createSpanWriter, type SpanWriter } from "./spans.ts";
+import { createSpanWriter, textOf, type SpanWriter } from "./spans.ts";
 import type { RunFormat, Surroundings, WordStyles } from "./styles.ts";
 import { decodeSymbol, formatCheckbox } from "./symbols.ts";
 import type { TextLimit } from "./text-limit.ts";
@@ -15,6 +17,7 @@ export type RunContext = Surroundings & {
   readonly footnotes: WordNotes;
   readonly endnotes: WordNotes;
   readonly limit: TextLimit;
+  readonly decodeLegacyText: LegacyDecoder;
   /** The label of the note that is being read. */
   readonly noteLabel?: string;
 };
@@ -25,6 +28,7 @@ type Line = {
   readonly spans: SpanWriter;
   readonly openFields: Field[];
   readonly textBoxes: WordElement[];
+  readonly levelLines: WordElement[];
 };
 
 /** Reads the content of a paragraph, and lists the text boxes that are anchored in it. */
@@ -32,12 +36,21 @@ export function readRuns(
   content: readonly WordElement[],
   context: RunContext,
 ): { spans: WordSpan[]; textBoxes: WordElement[] } {
-  const line: Line = { context, spans: createSpanWriter(context.limit), openFields: [], textBoxes: [] };
+  const line: Line = {
+    context,
+    spans: createSpanWriter(context.limit, context.decodeLegacyText),
+    openFields: [],
+    textBoxes: [],
+    levelLines: [],
+  };
   writeContent(line, content, context.styles.resolveFormat([], context));
 
   // No field is carried into the next paragraph, so one that never ends cannot hide the rest of the file.
   if (isInInstruction(line)) line.spans.addOmission("field");
-  return { spans: line.spans.finish(), textBoxes: line.textBoxes };
+
+  const spans = line.spans.finish();
+  if (mayStrikeText(line.levelLines, spans.map(textOf).join(""))) spans.push({ kind: "omission", omitted: "shape" });
+  return { spans, textBoxes: line.textBoxes };
 }
 
 const isInInstruction = ({ openFields }: Line): boolean => openFields.some(({ state }) => state === "instruction");
@@ -145,7 +158,13 @@ function writeEquation(line: Line, equation: WordElement, format: RunFormat): vo
   line.spans.addSign(" ", format);
 }
 
-function writeDrawing({ spans, textBoxes, context }: Line, element: WordElement, format: RunFormat): void {
+function writeDrawing({ spans, textBoxes, levelLines, context }: Line, element: WordElement, format: RunFormat): void {
+  // Nearly every letterhead has such lines, and marking them would teach readers to skip the mark.
+  if (isOnlyLevelLines(element)) {
+    levelLines.push(element);
+    return;
+  }
+
   const drawing = describeDrawing(element);
   for (const omitted of drawing.omissions) spans.addOmission(omitted);
   for (const text of context.limit.iterate(drawing.lettering)) spans.addText(` “${text}” `, format);

@@ -1,7 +1,7 @@
 import type { WordFormat, WordOmission, WordSpan } from "#schemas/documents/word-text.ts";
 import { hasVisibleText, stripInvisible } from "#schemas/primitives.ts";
-import { convertLegacyFont, detectLegacyFont, type LegacyFont } from "#schemas/values/legacy-fonts.ts";
 import { tabGap } from "./elements.ts";
+import type { EncodedText, LegacyDecoder } from "./legacy-text.ts";
 import type { RunFormat } from "./styles.ts";
 import { decodeSymbol, hasPrivateCharacter, isSymbolFont } from "./symbols.ts";
 import type { TextLimit } from "./text-limit.ts";
@@ -23,10 +23,10 @@ type Piece = {
   readonly formats: readonly WordFormat[];
   readonly shiftHalfPoints: number;
   readonly isUpperCase: boolean;
-  readonly encoding: LegacyFont | "unicode" | "unknown";
+  readonly encoding: EncodedText["encoding"];
 };
 
-export function createSpanWriter(limit: TextLimit): SpanWriter {
+export function createSpanWriter(limit: TextLimit, decodeLegacyText: LegacyDecoder): SpanWriter {
   const pieces: (Piece | Extract<WordSpan, { kind: "omission" }>)[] = [];
 
   const add = (piece: (typeof pieces)[number]) => {
@@ -82,17 +82,20 @@ export function createSpanWriter(limit: TextLimit): SpanWriter {
   };
 
   const finish = () => {
-    const letters = pieces.map((piece) => (piece.kind === "text" && piece.encoding === "unknown" ? piece.text : " "));
-    const detected = detectLegacyFont(letters.join(""));
+    const texts = decodeLegacyText(
+      pieces.map((piece) => (piece.kind === "text" ? piece : { text: " ", encoding: "unicode" })),
+    );
     const baseline = findBaseline(pieces.filter((piece) => piece.kind === "text"));
-    const spans = pieces.map((piece) =>
-      piece.kind === "text" ? decodePiece(applyShift(piece, baseline), detected) : piece,
+    const spans = pieces.map((piece, index) =>
+      piece.kind === "text" ? toSpan(applyShift(piece, baseline), texts[index] ?? "") : piece,
     );
     return spans.some((span) => span.kind !== "text" || span.text.trim() !== "") ? spans : [];
   };
 
   return { addText, addSign, addOmission, finish };
 }
+
+export const textOf = (span: WordSpan | undefined): string => (span?.kind === "text" ? span.text : "");
 
 /** Returns what a character shows in the font that its run has for it. */
 export function decodeCharacter(character: string, { asciiFont, otherFont }: RunFormat): string | undefined {
@@ -127,9 +130,7 @@ function findEncoding(font: string): Piece["encoding"] {
 /** Columns are often typed with spaces, which a browser would collapse into one. */
 const typedGap = / {3,}/gu;
 
-function decodePiece({ text, formats, isUpperCase, encoding }: Piece, detected: LegacyFont | undefined): WordSpan {
-  const font = encoding === "unknown" ? detected : encoding;
-  const decoded = font === undefined || font === "unicode" ? text : convertLegacyFont(text, font);
+function toSpan({ formats, isUpperCase }: Piece, decoded: string): WordSpan {
   const visible = (hasVisibleText(decoded) ? stripInvisible(decoded) : decoded.replace(/\S/gu, ""))
     .replace(/[^\P{Cc}\n]/gu, " ")
     .replace(typedGap, tabGap)

@@ -12,6 +12,7 @@ import {
   type WordElement,
 } from "./element-tree.ts";
 import type { RunContext } from "./runs.ts";
+import { layOutTable } from "./stacked-rows.ts";
 import { findInherited, isShaded, type StyleChain, type Surroundings } from "./styles.ts";
 import { listCellStyles } from "./table-styles.ts";
 import type { TextLimit } from "./text-limit.ts";
@@ -31,7 +32,7 @@ const omission: WordBlock = { kind: "paragraph", spans: [{ kind: "omission", omi
 const diagonal: WordBlock = { kind: "paragraph", spans: [{ kind: "omission", omitted: "shape" }], listLevel: 0 };
 
 /** Reads a table (ECMA-376 §17.4), so that each cell stands in the column in which Word shows it. */
-export function readTable(table: WordElement, context: RunContext, readCell: ReadCell): WordBlock {
+export function readTable(table: WordElement, context: RunContext, readCell: ReadCell): WordBlock[] {
   const styles = context.styles.listChain("table", readValue(table, "tblPr", "tblStyle"));
   const isTableShaded = context.hasBackground || isShaded(findInherited([table, ...styles], "tblPr", "shd"));
   const rowElements = listParts(table, "tr");
@@ -49,7 +50,10 @@ export function readTable(table: WordElement, context: RunContext, readCell: Rea
     rows.push(readRow(row, rows.at(-1), context.limit, readBlocks));
   }
 
-  return { kind: "table", rows: rows.map(({ cells }) => cells) };
+  return layOutTable(
+    rows.map(({ cells }) => cells),
+    context.limit,
+  );
 }
 
 /** A diagonal border strikes a cell out, ticks it, or divides two headings. */

@@ -6,6 +6,7 @@ import { InvalidFile } from "../invalid-file.ts";
 import { type BlockContext, readBlocks, toAside } from "./blocks.ts";
 import { findChild, hasDescendant, listDescendants } from "./element-tree.ts";
 import { removals } from "./elements.ts";
+import { createLegacyDecoder } from "./legacy-text.ts";
 import { isOnlyPageNumber, listMarginIds } from "./margins.ts";
 import { readNotes } from "./notes.ts";
 import { createListCounter } from "./numbering.ts";
@@ -37,6 +38,7 @@ function readDocument(parts: WordParts, limit: TextLimit): WordText {
     footnotes: readNotes("footnote", readByType("footnotes"), noteSettings),
     endnotes: readNotes("endnote", readByType("endnotes"), noteSettings),
     limit,
+    decodeLegacyText: createLegacyDecoder(),
     tableStyles: [],
     paragraphStyles: [],
     hasBackground: false,

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { paragraph, run, showLines } from "./word-view.ts";
+
+const typed = (text: string, font = ".VnTime", format = "") =>
+  run(text, `<w:rFonts w:ascii="${font}" w:hAnsi="${font}"/>${format}`);
+
+it.each([
+  [typed("®· ®ưa nưíc s¹ch vÒ cho 120 ngưêi"), "đã đưa nước sạch về cho 120 người"],
+  [run("®· ®ưa nưíc s¹ch vÒ cho 120 ngưêi"), "đã đưa nước sạch về cho 120 người"],
+  [typed("x· Ph") + run("ư") + typed("íc An"), "xã Phước An"],
+  [typed("khen thưëng n¨m 2022", ".VnTimeH"), "KHEN THƯỞNG NĂM 2022"],
+  [typed("Bµ Nguyễn ThÞ Lý cã c«ng"), "Bà Nguyễn Thị Lý có công"],
+  [typed("Hîp t¸c x· cã l·i. Đơn vị có nuôi cá."), "Hợp tác xã có lãi. Đơn vị có nuôi cá."],
+  [typed("ñaõ ñưa nöôùc saïch veà", "VNI-Times"), "đã đưa nước sạch về"],
+  [typed("Nguye", "VNI-Times") + typed("ãn", "VNI-Times", "<w:i/>"), "Nguyễ<i>n</i>"],
+  [typed("Cã"), "Có"],
+  [typed("TrÇn ThÞ ¸nh"), "Trần Thị Ánh"],
+  [typed("Đơn vị ") + typed("có", ".VnTime", "<w:i/>"), "Đơn vị <i>có</i>"],
+])("decodes mixed text %#", (content, expected) => {
+  expect(showLines(paragraph(content))).toEqual([expected]);
+});
+
+it.each(["Hợp tác xã có 120 m² ao cá ở Krông Pa, 2 × 3", "Báo cáo thành tích", "Cà phê", "Chưa có", "Cô ấy đó"])(
+  "keeps the Unicode text %s in a legacy font",
+  (text) => {
+    expect(showLines(paragraph(typed(text)) + paragraph(typed(text, "VNI-Times")))).toEqual([text, text]);
+  },
+);
+
+it("reads a lone word like the text before it", () => {
+  expect(showLines(paragraph(typed("Tự xếp loại")) + paragraph(typed("Khá")))).toEqual(["Tự xếp loại", "Khá"]);
+});
