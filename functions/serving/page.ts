@@ -1,5 +1,6 @@
 import { confirmDraftSent, withoutDraftId } from "#functions/platform/forms/draft.ts";
 import type { Audience } from "#functions/platform/pure/audiences.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import type { PageContext, Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Reply } from "#functions/platform/reply.ts";
@@ -8,6 +9,7 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { trackOwnAct } from "./http/after-act.ts";
 import { buildPageContext } from "./http/build-page-context.ts";
 import { httpHandler, type HttpHandler } from "./http/http-handler.ts";
+import { rememberRecentLoss } from "./http/recent-loss.ts";
 import { type RouteParams, withRouteParams } from "./http/route-params.ts";
 import { admitViewer, requireAudience } from "./middleware/audience.ts";
 import { rejectCrossSitePost, verifyCsrfToken } from "./middleware/csrf.ts";
@@ -73,7 +75,12 @@ export function page<Name extends string>(spec: PageSpec<Name>): HttpHandler {
     name: spec.name,
     middlewares: middlewaresFor(spec),
     remembersWrites: spec.for !== "everyone",
-    run: (event) => servePage(spec, event),
+    run: (event) =>
+      servePage(spec, event).catch(async (error: unknown) => {
+        // An email may name a link or a record that a restore has lost.
+        if (error instanceof NotFound) await rememberRecentLoss(event);
+        throw error;
+      }),
   });
 }
 

@@ -41,7 +41,7 @@ export type OperationStatus = z.infer<typeof OperationStatus>;
 export const LostWork = z.object({
   since: Instant,
   until: Instant,
-  /** The votes that were open in the restored data. */
+  /** The votes that were open or tied in the restored data. */
   sessionIds: z.array(Id),
   /** The provinces whose officers have been told. */
   toldProvinces: z.array(z.string()),
@@ -49,6 +49,9 @@ export const LostWork = z.object({
   version: NonNegativeInt,
 });
 export type LostWork = z.infer<typeof LostWork>;
+
+/** How long after a restore pages say that something may have been lost. */
+export const restoreNoticeSeconds = 30 * 86_400;
 
 /** A scheduled event, or a message of the operator or the embedded host. */
 export const WatchOperationInput = z.object({

@@ -19,7 +19,7 @@ export function recordLostWork(deps: Pick<Deps, "clock" | "lostWork" | "sessions
     const until = deps.clock.now();
     const unfinished = await deps.sessions.listUnfinished();
     const sessionIds = unfinished
-      .filter(({ state, opensAt }) => state === "open" && opensAt <= until)
+      .filter(({ state, opensAt }) => state === "tied" || (state === "open" && opensAt <= until))
       .map(({ id }) => id);
 
     // The backup may have been made before people were told of an earlier restore.

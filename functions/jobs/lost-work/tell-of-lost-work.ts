@@ -1,17 +1,21 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadOrganisers, loadOrganisingPeople } from "#functions/votes/turnout/warn-of-silence.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import type { LostWork } from "#schemas/runtime/operation.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { sendNewMails } from "../reminders/send-new-mails.ts";
 import { buildVoterNotices, type VoterNoticeDeps } from "../reminders/voter-mails.ts";
 import type { SweepSteps } from "../sweep-steps.ts";
 import { type AffectedUnitDeps, listAffectedOfficers, loadAffectedUnits } from "./affected-officers.ts";
-import { buildCheckBallotMail, buildCheckResultMail, buildCheckWorkMail } from "./lost-work.mails.ts";
+import { buildCheckBallotMail, buildCheckResultMail, buildCheckWorkMail, type Reader } from "./lost-work.mails.ts";
 
-type TellDeps = AffectedUnitDeps & VoterNoticeDeps & Pick<Deps, "lostWork" | "mailer" | "operation" | "sessions">;
+type TellDeps = AffectedUnitDeps &
+  VoterNoticeDeps &
+  Pick<Deps, "lostWork" | "mailer" | "operation" | "ownAlliance" | "sessions">;
 
 /** Each call of the mailer sends for some seconds, so small provinces share one. */
 const minMailsPerCall = 500;
@@ -32,14 +36,25 @@ export async function tellOfLostWork(deps: TellDeps, steps: SweepSteps): Promise
 }
 
 /** The administrators come first, because the restore has given people back an access that was ended. */
-async function buildStaffMails({ clock, publicUrl, registry }: TellDeps, loss: LostWork): Promise<Mail[]> {
+async function buildStaffMails({ clock, ownAlliance, publicUrl, registry }: TellDeps, loss: LostWork): Promise<Mail[]> {
   const holders = await registry.listNonOfficerHolders(toLocalDate(clock.now()));
-  const administrators = holders.filter(({ role }) => role.role === "administrator");
-  const others = holders.filter(({ person }) => !administrators.some((holder) => holder.person.id === person.id));
-  return [
-    ...administrators.map(({ person }) => buildCheckWorkMail(loss, person, "administrator", publicUrl)),
-    ...others.map(({ person }) => buildCheckWorkMail(loss, person, "staff", publicUrl)),
-  ];
+  const servesOneProvince = (await ownAlliance.load()) !== undefined;
+
+  const ordered = holders.toSorted((a, b) => Number(isAdministrator(b.role)) - Number(isAdministrator(a.role)));
+  const people = new Map(ordered.map(({ person }) => [person.id, person]));
+  return Array.from(people.values(), (person) => {
+    const held = ordered.filter((holder) => holder.person.id === person.id);
+    const readers = held.flatMap(({ role }) => listReaders(role, servesOneProvince));
+    return buildCheckWorkMail(loss, person, readers, publicUrl);
+  });
+}
+
+const isAdministrator = ({ role }: Seat): boolean => role === "administrator";
+
+/** An administrator's seat is at the national Alliance even in a system that serves one province. */
+function listReaders(seat: Seat, servesOneProvince: boolean): Reader[] {
+  const office = seat.organisationId === nationalAllianceId && !servesOneProvince ? "national" : "province";
+  return isAdministrator(seat) ? ["administrator", office] : [office];
 }
 
 async function buildVoteMails(deps: TellDeps, loss: LostWork, sessionId: Id): Promise<Mail[]> {
@@ -69,7 +84,7 @@ async function tellOfficers(deps: TellDeps, stored: LostWork, { isOutOfTime }: S
     }
 
     const officers = await listAffectedOfficers(deps, affected, province);
-    mails.push(...officers.map((person) => buildCheckWorkMail(stored, person, "officer", deps.publicUrl)));
+    mails.push(...officers.map((person) => buildCheckWorkMail(stored, person, ["officer"], deps.publicUrl)));
     loss = { ...loss, toldProvinces: [...loss.toldProvinces, province] };
   }
 

@@ -13,6 +13,7 @@ import { followsOwnAct } from "../http/after-act.ts";
 import { createCsrfToken } from "../http/authentication.ts";
 import { toHttpResponse, type HttpResponse } from "../http/http-response.ts";
 import { problemDetails } from "../http/problem-details.ts";
+import { recentLossOf } from "../http/recent-loss.ts";
 import { viewerOf } from "../http/request-viewer.ts";
 import { siteContactOf } from "../http/site-contact.ts";
 import { ProblemPage, type Problem } from "./problem.page.tsx";
@@ -73,7 +74,12 @@ async function errorPage(event: APIGatewayProxyEventV2, { status, problem }: Map
   if (followsOwnAct(event)) return htmlReply(pageContext, ActDonePage, {});
 
   // A posted form came from our own page, so its address is right, and the sender's access must have changed since.
-  return htmlReply(pageContext, ProblemPage, { problem: input ? "role-changed" : problem, input }, status);
+  return htmlReply(
+    pageContext,
+    ProblemPage,
+    { problem: input ? "role-changed" : problem, input, loss: recentLossOf(event) },
+    status,
+  );
 }
 
 /**

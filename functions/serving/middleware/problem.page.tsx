@@ -8,6 +8,8 @@ import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
 import { problemMessages } from "#functions/platform/messages/problems.messages.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { LostWork } from "#schemas/runtime/operation.ts";
+import { LostWorkNotice } from "./lost-work.page.tsx";
 
 /** The kind of failure that an error page reports. */
 export type Problem =
@@ -27,13 +29,16 @@ type Props = {
 
   /** The submission that failed. */
   readonly input?: KeptInput | undefined;
+
+  /** A recent restore, which may have lost what was not found. */
+  readonly loss?: LostWork | undefined;
 };
 
 /**
  * The error page: what happened, what was saved, what to do next and whom to contact. It shows no record. A
  * submission is shown back, and can be sent again after a failure on our side.
  */
-export function ProblemPage({ problem, input }: Props) {
+export function ProblemPage({ problem, input, loss }: Props) {
   const { language } = usePageContext();
   const messages = problemMessages[language];
   const { title, kept, next } = messages.problems[problem];
@@ -41,7 +46,15 @@ export function ProblemPage({ problem, input }: Props) {
 
   return (
     <Layout title={title}>
-      <PageHead title={title} lead={kept} />
+      {loss ? (
+        <>
+          <PageHead title={title} />
+          <LostWorkNotice loss={loss} missing="link" />
+          <p>{kept}</p>
+        </>
+      ) : (
+        <PageHead title={title} lead={kept} />
+      )}
       <SignedInAs suggestsOtherAccount={!input} />
       <p>{next}</p>
       {input && isOurFailure && <ResendForm kept={input} />}

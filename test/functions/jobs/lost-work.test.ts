@@ -7,6 +7,7 @@ import { tellOfLostWork } from "#functions/jobs/lost-work/tell-of-lost-work.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
 import { watchOperation } from "#functions/jobs/watch-operation.ts";
+import { findRecentLoss } from "#functions/serving/http/recent-loss.ts";
 import { resolveBallotLink } from "#functions/votes/ballot/ballot-link.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -18,10 +19,10 @@ import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-
 let deps: BlocFixture;
 afterEach(() => deps.close());
 
-async function setUp(options: Parameters<typeof blocFixture>[0] = {}) {
+async function setUp(options: Parameters<typeof blocFixture>[0] = {}, hasDossier = true) {
   const seats = [["administrator", "lien-minh-htx-viet-nam", "can-bo-6"]] as const;
   deps = await blocFixture({ blocs: [aBloc(1, range(1, 5))], units: 6, seats, ...options });
-  await deps.nominate(1);
+  if (hasDossier) await deps.nominate(1);
 }
 
 const hoursAgo = (hours: number) => addSeconds(deps.clock.now(), -hours * 3600);
@@ -127,14 +128,29 @@ describe("the request to check one's work", () => {
   });
 
   it.each([
-    ["before the backup", "2030-03-01", officers(1, 1)],
-    ["after the backup", "2030-03-02", officers(1, 5)],
-  ])("reaches the right officers if intake closed %s", async (_when, closes, expected) => {
-    await setUp({ season: { closes } });
+    ["before the backup, and no dossier is open", "2030-03-01", false, []],
+    ["before the backup, and a dossier awaits its vote", "2030-03-01", true, officers(1, 5)],
+    ["after the backup", "2030-03-02", false, officers(1, 5)],
+  ])("reaches the right officers if intake closed %s", async (_when, closes, hasDossier, expected) => {
+    await setUp({ season: { closes } }, hasDossier);
     deps.setNow("2030-03-04T03:00:00.000Z");
     await reportLoss(hoursAgo(48));
     await tell();
     expect(officers(1, 5).filter((id) => toldOf("work").includes(id))).toEqual(expected);
+  });
+
+  it.each([
+    ["lan", ["Phiên bỏ phiếu", "giấy khen"]],
+    ["can-bo-5", ["Phiên bỏ phiếu"]],
+    ["can-bo-6", ["Phiên bỏ phiếu", "PDF"]],
+  ])("speaks to %s only of %j", async (id, topics) => {
+    await setUp();
+    await reportLoss();
+    await tell();
+    const text = mailsOn("work")
+      .find(({ to }) => to.personId === id)!
+      .text.replaceAll("\n", " ");
+    expect(["Phiên bỏ phiếu", "giấy khen", "PDF"].filter((topic) => text.includes(topic))).toEqual(topics);
   });
 
   it("continues with the next province after a sweep that ran out of time", async () => {
@@ -195,4 +211,24 @@ describe("an open vote after a restore", () => {
     await tell();
     expect([...toldOf("ballot"), ...toldOf("result")]).toEqual([]);
   });
+});
+
+it("asks the organiser of a tied vote about an announced result, and no voter about her ballot", async () => {
+  await setUp();
+  await deps.openVote("lan", [1]);
+  await deps.sessions.save({ ...(await deps.sessions.find(deps.sessionId))!, state: "tied" });
+  await reportLoss();
+  await tell();
+
+  expect(mailsOn("result").find(({ to }) => to.personId === "lan")?.text).toContain("phiên đã kiểm phiếu");
+  expect(toldOf("ballot")).toEqual([]);
+});
+
+it("lets pages mention a loss for 30 days", async () => {
+  await setUp();
+  await reportLoss();
+  deps.setNow(hoursAgo(1 - 30 * 24));
+  expect(await findRecentLoss(deps)).toBeDefined();
+  deps.setNow(hoursAgo(-1));
+  expect(await findRecentLoss(deps)).toBeUndefined();
 });

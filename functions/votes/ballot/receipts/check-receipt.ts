@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findRecentLoss } from "#functions/serving/http/recent-loss.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -11,7 +12,13 @@ import { parseSessionId, getReceiptStatus, type ReceiptStatus, receiptRounds } f
 
 type ReceiptRequest = Pick<PageRequest, "method" | "pageContext" | "query" | "form">;
 
-const dependencies = [providers.ballotBoxes, providers.ballotEncryptor, providers.sessions];
+const dependencies = [
+  providers.ballotBoxes,
+  providers.ballotEncryptor,
+  providers.clock,
+  providers.lostWork,
+  providers.sessions,
+];
 
 /** Handles the public page on which a voter enters a receipt to see what happened to the ballot. Needs no sign-in. */
 export async function checkReceipt(deps: DepsFrom<typeof dependencies>, request: ReceiptRequest): Promise<Reply> {
@@ -27,7 +34,12 @@ export async function checkReceipt(deps: DepsFrom<typeof dependencies>, request:
       const result = await lookUpReceipt(deps, values.session, session, values.receipt);
       return session && result.status !== "unknown"
         ? htmlReply(pageContext, ReceiptStatusPage, { session, result })
-        : htmlReply(pageContext, ReceiptFormPage, { session, form, unknown: true }, 404);
+        : htmlReply(
+            pageContext,
+            ReceiptFormPage,
+            { session, form, unknown: true, loss: await findRecentLoss(deps) },
+            404,
+          );
     },
   });
 }

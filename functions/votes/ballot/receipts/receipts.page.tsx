@@ -8,9 +8,11 @@ import type { FieldDefinition } from "#functions/platform/forms/field-types.rule
 import { FormField, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import { type StateOf, defineForm } from "#functions/platform/forms/form.rules.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
+import { LostWorkNotice } from "#functions/serving/middleware/lost-work.page.tsx";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { withdrawnIds, roundCandidates } from "#schemas/rules/votes/rounds.rules.ts";
+import type { LostWork } from "#schemas/runtime/operation.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
@@ -54,10 +56,11 @@ type Props = {
   readonly form: StateOf<typeof receiptForm>;
   /** The input was well-formed, but no ballot has this receipt. */
   readonly unknown?: boolean;
+  readonly loss?: LostWork | undefined;
 };
 
 /** Renders the receipt form. It uses POST to keep the receipt out of URLs, browser history and logs. */
-export function ReceiptFormPage({ session, form, unknown }: Props) {
+export function ReceiptFormPage({ session, form, unknown, loss }: Props) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   return (
@@ -69,6 +72,7 @@ export function ReceiptFormPage({ session, form, unknown }: Props) {
           <p>{messages.unknownNext(nameContact(session, language))}</p>
         </Notice>
       )}
+      {loss && <LostWorkNotice loss={loss} missing="receipt" />}
       <PageHead title={messages.title} lead={messages.lead} />
       <form method="post" action={routes.receipts()} autocomplete="off">
         {session ? (
