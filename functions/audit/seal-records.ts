@@ -2,11 +2,13 @@ import * as providers from "#functions/adapters/providers.ts";
 import { archiveDependencies } from "#functions/decisions/archive/archived-decisions.ts";
 import { addOlderFileReceipts } from "#functions/decisions/keys/file-receipts.ts";
 import { signReplacements } from "#functions/decisions/replace/replacement-steps.ts";
+import { restoreLostAmendments } from "#functions/decisions/restored/lost-amendments.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { step } from "#functions/serving/step.ts";
 import type { ChainHead } from "#schemas/audit/checkpoint.ts";
+import { RestoreAmendmentsInput } from "#schemas/runtime/restore-file.ts";
 import { ScheduledEvent, SealRecordsOutput } from "#schemas/runtime/steps.ts";
 import { boxCheckpointId } from "./checks/check-checkpoints.rules.ts";
 import { indexOlderDecisions } from "./index-older-decisions.ts";
@@ -41,11 +43,17 @@ export const handler = step({
   name: "seal-records",
   input: ScheduledEvent,
   output: SealRecordsOutput,
-  run: inject([...dependencies, ...indexDependencies], async (deps) => {
+  run: inject([...dependencies, ...indexDependencies, providers.nominations], async (deps, input: unknown) => {
+    if (RestoreAmendmentsInput.safeParse(input).success) {
+      await restoreLostAmendments(deps);
+      return;
+    }
+
     await checkpointRecords(deps);
     await signReplacements(deps);
     await indexOlderDecisions(deps);
     await recoverSignedPlaces(deps);
     await addOlderFileReceipts(deps);
+    await restoreLostAmendments(deps);
   }),
 });

@@ -13,6 +13,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { NominationEnding, Nomination, StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isAwardRefusalByOverseer } from "#schemas/rules/blocks.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 
@@ -67,6 +68,9 @@ export async function buildEndingMails(
 ): Promise<Mail[]> {
   // If the alliance granted the award itself, the email about its decision already tells the unit.
   if (nomination.provinceSubmission?.kind === "decision") return [];
+  // After a restore, a decision may be recorded again although its award has been revoked.
+  if (awardStanding(nomination).state === "revoked") return [];
+
   const reason = nomination.endingReason ?? givenReason;
   const closing = { ending, reason };
   if (ending === "withdrawn") return await buildWithdrawalMails(deps, nomination, closing);

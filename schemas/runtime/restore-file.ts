@@ -14,3 +14,7 @@ export const RestoreFileOutput = z.discriminatedUnion("outcome", [
   z.object({ outcome: z.literal("refused"), why: RestoreFileRefusal }),
 ]);
 export type RestoreFileOutput = z.infer<typeof RestoreFileOutput>;
+
+/** Asks `SealRecords` for the one part of its work that a restored copy needs before it serves a page. */
+export const RestoreAmendmentsInput = z.object({ only: z.literal("amendments") });
+export type RestoreAmendmentsInput = z.infer<typeof RestoreAmendmentsInput>;

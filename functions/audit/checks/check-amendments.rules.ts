@@ -1,4 +1,4 @@
-import { buildAmendmentEntry } from "#functions/decisions/archive/legal-status.rules.ts";
+import { buildAmendmentEntry, isRestoredAmendment } from "#functions/decisions/archive/legal-status.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { AmendmentSummary, Decision } from "#schemas/decision.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -52,6 +52,8 @@ function diffAmendedDecision(decision: Decision, others: readonly Decision[]): s
 function diffAmendingDecision(decision: Decision, entry: AmendmentSummary, others: readonly Decision[]): string[] {
   const name = formatDecisionNumber(entry.number);
   const other = others.find(({ id }) => id === entry.by);
+  // Only its signed file is left, with which `verifyAgainstSignedFile` compares the entry.
+  if (isRestoredAmendment(decision, entry.by) && other?.number === undefined) return [];
   if (!other) return [`the amending decision ${name} (${entry.by}) is missing`];
   return other.amends?.decisionId === decision.id
     ? diffAmendmentEntry(entry, other)

@@ -1,4 +1,8 @@
 import type { Amendment, AmendmentSummary, Awardee, Decision } from "#schemas/decision.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Id } from "#schemas/primitives.ts";
+import { findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
+import { compareDecisionNumbers, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
 
 /** The legal status of an issued decision after any amendments and revocations. */
@@ -37,6 +41,32 @@ export const buildAmendmentEntry = (
   date,
   nominationIds: awardees.map(({ nominationId }) => nominationId),
 });
+
+export function compareOldestFirst(a: AmendmentSummary, b: AmendmentSummary): number {
+  if (a.date === b.date) return compareDecisionNumbers(a.number, b.number);
+  return a.date < b.date ? -1 : 1;
+}
+
+export const isAmendedBy = ({ amendedBy = [] }: Decision, id: Id): boolean => amendedBy.some(({ by }) => by === id);
+
+export const isRestoredAmendment = ({ restoredAmendments = [] }: Decision, id: Id): boolean =>
+  restoredAmendments.some(({ by }) => by === id);
+
+/** After a restore, amendments can arrive in any order, and twice. */
+export function withAmendment(original: NumberedDecision, entry: AmendmentSummary): NumberedDecision {
+  const others = (original.amendedBy ?? []).filter(({ by }) => by !== entry.by);
+  return { ...original, amendedBy: [...others, entry].sort(compareOldestFirst) };
+}
+
+/** Copies to a dossier what the amendments of its decision have made of its award. A revocation is final. */
+export function withAmendedAward(nomination: Nomination, original: Decision): Nomination {
+  const amendments = (original.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(nomination.id));
+  const last = amendments.find(({ act }) => act === "revoke") ?? amendments.at(-1);
+  if (!last) return nomination;
+
+  const amended = { act: last.act, number: formatDecisionNumber(last.number), date: last.date };
+  return { ...nomination, amended, correction: findCorrection(original, nomination.id) };
+}
 
 /**
  * Why a decision cannot be amended: it is not published yet, is itself an amendment (amend the original instead), is

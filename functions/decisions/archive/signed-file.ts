@@ -5,16 +5,12 @@ import { type AmendmentSummary, type Decision, IssuedDocument } from "#schemas/d
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import {
-  formatDecisionNumber,
-  yearOf,
-  compareDecisionNumbers,
-  toNumberKey,
-} from "#schemas/rules/decisions/decision-number.rules.ts";
+import { formatDecisionNumber, yearOf, toNumberKey } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { type ArchiveDeps, loadLegacyFiles, readSignedFile, type SignedFile } from "./archived-decisions.ts";
+import { compareOldestFirst } from "./legal-status.rules.ts";
 import { findSignedMismatches, amendmentFromSignedDocument, type SignedDocument } from "./signed-record.rules.ts";
 
 /** Dependencies for reading an archived decision file and verifying its signature. */
@@ -66,7 +62,7 @@ export async function loadNumberedFiles(deps: ArchiveDeps, { number, year }: Num
   return files.filter(({ paper }) => paper.number === number && yearOf(paper.date) === year);
 }
 
-async function readFolder(deps: ArchiveDeps, { number, year }: NumberInYear): Promise<SignedFile[]> {
+export async function readFolder(deps: ArchiveDeps, { number, year }: NumberInYear): Promise<SignedFile[]> {
   const folder = await deps.archive.listByPrefix(decisionArchiveFolder(number, year));
   return (await mapInBatches(folder, (each) => readSignedFile(deps, each))).filter((file) => file !== undefined);
 }
@@ -106,11 +102,6 @@ async function loadSignedAmendments(
 
   const inFolder = documents.flatMap((document) => amendmentFromSignedDocument(document) ?? []);
   return [...inFolder, ...legacy.flat()].sort(compareOldestFirst);
-}
-
-function compareOldestFirst(a: AmendmentSummary, b: AmendmentSummary): number {
-  if (a.date === b.date) return compareDecisionNumbers(a.number, b.number);
-  return a.date < b.date ? -1 : 1;
 }
 
 function listContradictions(

@@ -111,6 +111,12 @@ const identityOf = ({ name, kind, place }: PrintedAwardee): PrintedAwardee => ({
   ...(place !== undefined && { place }),
 });
 
+/** Reads the reason back from what `buildEffectParagraphs` printed, because the signed record does not hold it. */
+export function readPrintedReason({ articles }: Pick<DecisionDocument, "articles">): string {
+  const effect = articles[1]?.paragraphs[0] ?? "";
+  return effect.replace(/^Lý do: /u, "").replace(/ Các nội dung khác của Quyết định .*$/u, "");
+}
+
 function buildEffectParagraphs(decision: Decision, amends: Amendment): string[] {
   const { act, whole, reason } = amends;
   const reasonClause = `Lý do: ${trimEndPunctuation(reason)}.`;

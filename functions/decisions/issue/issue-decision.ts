@@ -25,6 +25,7 @@ import { composeDecision } from "../document/compose-decision.ts";
 import { findCurrentUpload } from "../external/signing.rules.ts";
 import { writeFileReceipt } from "../keys/file-receipts.ts";
 import { digestAuditChains, loadFrozenAwardees, recordDecisionEvent } from "../record/listed-nominations.ts";
+import { loadWithLostAmendments } from "../restored/lost-amendments.ts";
 import { restoreFile, restoreFileDependencies } from "../restored/restore-file.ts";
 import { signerActor } from "../sign/signer.rules.ts";
 import { archiveFile } from "./archive-file.ts";
@@ -146,12 +147,15 @@ async function issueFile(deps: IssueDeps, decision: DecisionToIssue): Promise<vo
     throw new IllegalMove(`Number ${number} of ${numberInYear.year} belongs to another decision than ${id}`);
 
   const retainUntil = addSeconds(deps.clock.now(), retentionSeconds);
-  const { bytes, paper } = (await findArchivedFile(deps, decision)) ?? (await createFile(deps, decision, retainUntil));
+  const archived = await findArchivedFile(deps, decision);
+  const { bytes, paper } = archived ?? (await createFile(deps, decision, retainUntil));
 
   await writeFileReceipt(deps, bytes);
   const file = await archiveFile(deps, decision, bytes, retainUntil);
   await indexDecision(deps, numberInYear, (signedCopy ?? file).sha256, decision);
-  await deps.decisions.save({ ...decision, state: "issued", file, signedMode: paper.mode });
+
+  const current = archived ? await loadWithLostAmendments(deps, decision) : decision;
+  await deps.decisions.save({ ...current, state: "issued", file, signedMode: paper.mode });
 }
 
 /** Finds the file of an earlier attempt, or from before a restore. */

@@ -5,6 +5,7 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import type { NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { buildProvinceNotice } from "./province-notice.mails.ts";
 
 type NotifyDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
@@ -48,5 +49,5 @@ async function loadAwardeesByAlliance(
 
   const successors = successorsOn(alliances, today);
   const allianceIds = new Map(listed.map(({ id, allianceId }) => [id, successors.get(allianceId)?.id ?? allianceId]));
-  return Map.groupBy(decision.awardees, ({ nominationId }) => allianceIds.get(nominationId));
+  return Map.groupBy(unrevokedAwardees(decision), ({ nominationId }) => allianceIds.get(nominationId));
 }

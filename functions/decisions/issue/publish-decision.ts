@@ -13,8 +13,10 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { withAmendedAward } from "../archive/legal-status.rules.ts";
 import { decisionNotIssuedMail, decisionPublishedMail } from "../record/decision.mails.ts";
 import { signerActor } from "../sign/signer.rules.ts";
+import { applyRestoredAmendments } from "./apply-amendment.ts";
 import { notifyProvinces } from "./notify-provinces.ts";
 import { publishAmendment } from "./publish-amendment.ts";
 
@@ -79,6 +81,8 @@ async function grantAwards(
   const outcomes = await mapInBatches(decision.awardees, (awardee) => answerDecisionStage(deps, decision, awardee));
   const pendingCount = outcomes.filter((outcome) => outcome === "stage-not-reached").length;
   if (pendingCount > 0) throw new Unavailable(`${pendingCount} nominations have not reached the decision yet`);
+
+  await applyRestoredAmendments(deps, decision);
 }
 
 async function answerDecisionStage(
@@ -102,7 +106,8 @@ async function answerDecisionStage(
     actor: signerActor(decision),
     move: { name: "advance", event: { kind: "decided", facts: { stage: "decision", number, decision: decision.id } } },
     updateNomination: (before) => ({
-      ...dropUnprintedCorrection(before, awardee),
+      // The answer resumes the workflow, which must not congratulate on an award that was revoked before a restore.
+      ...withAmendedAward(dropUnprintedCorrection(before, awardee), decision),
       decisionId: decision.id,
       decisionNumber: number,
     }),

@@ -4,7 +4,8 @@ import type { Decision } from "#schemas/decision.ts";
 import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { yearOf, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { isRestoredAmendment } from "../archive/legal-status.rules.ts";
 import { formatCancellationReason } from "../document/decision-names.rules.ts";
 import { describeFinding } from "../external/findings.messages.ts";
 import { signingMessages } from "../external/signing.messages.ts";
@@ -32,11 +33,19 @@ export function DecisionHistory({ decision, replacement }: Props) {
         <>
           <h3>{messages.amendedTitle}</h3>
           <ul>
-            {amendedBy.map(({ by, act, number: amendmentNumber }) => (
+            {amendedBy.map(({ by, act, number: amendmentNumber, date: amendmentDate }) => (
               <li>
                 {messages.events[act]}
                 {": "}
-                <a href={routes.decision(by)}>{messages.byNumber(formatDecisionNumber(amendmentNumber))}</a>
+                <a
+                  href={
+                    isRestoredAmendment(decision, by)
+                      ? routes.verifyDecision(amendmentNumber, yearOf(amendmentDate))
+                      : routes.decision(by)
+                  }
+                >
+                  {messages.byNumber(formatDecisionNumber(amendmentNumber))}
+                </a>
               </li>
             ))}
           </ul>

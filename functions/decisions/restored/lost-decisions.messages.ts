@@ -9,6 +9,8 @@ export const lostDecisionMessages = defineMessages({
       names: (names: string) => `Đã có tên trong quyết định đó: ${names}.`,
       sameDraft:
         "Quyết định đó được ký từ chính dự thảo này, nhưng nội dung nay đã khác. Nếu Ban Tổ chức cán bộ làm lại các thay đổi đã mất, như hồ sơ đã rút hoặc tên đã sửa, dự thảo sẽ ký được và nhận lại số cũ.",
+      amendsDraft: (original: string) =>
+        `Quyết định đó đính chính, sửa đổi hoặc hủy bỏ ${original}, vốn được ký từ chính dự thảo này. Để dự thảo nhận lại số cũ, người vận hành cần có tệp PDF đã đóng dấu của ${original}.`,
       nextTitle: "Việc cần làm",
       award:
         "Xin báo Ban Tổ chức cán bộ. Nếu dự thảo không nhận lại được số cũ, Ban hủy dự thảo, đề nghị đơn vị rút hồ sơ của các đối tượng nêu trên, rồi lập dự thảo mới cho các đối tượng còn lại, nếu có. Rút hồ sơ không làm mất khen thưởng đã ban hành.",
@@ -35,6 +37,8 @@ export const lostDecisionMessages = defineMessages({
       names: (names) => `It already names: ${names}.`,
       sameDraft:
         "It was signed from this very draft, whose content now differs. If the appraisal desk repeats the lost changes, such as a withdrawal or a corrected name, the draft can be signed and regains its number.",
+      amendsDraft: (original) =>
+        `It amends or revokes ${original}, which was signed from this very draft. For the draft to regain its number, the operator needs the sealed PDF of ${original}.`,
       nextTitle: "What to do",
       award:
         "Please tell the appraisal desk. If the draft cannot regain the number, the desk cancels it, asks the units to withdraw the dossiers named above, and drafts a new decision for any others. A withdrawal does not affect the issued award.",

@@ -38,6 +38,7 @@ export function RepeatedDecisionPage({ decision, repeated }: PageProps) {
           </h2>
           <p>{messages.names(listNames(issued, language))}</p>
           {issued.isSameDraft && <p>{messages.sameDraft}</p>}
+          {issued.original && <p>{messages.amendsDraft(citeDecision(issued.original, language))}</p>}
         </section>
       ))}
       <h2>{messages.nextTitle}</h2>

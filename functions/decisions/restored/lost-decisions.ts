@@ -4,6 +4,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import type { DecisionNumber, Instant } from "#schemas/primitives.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { restoreNoticeSeconds } from "#schemas/runtime/operation.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { type ArchiveDeps, listArchivedNumbers, uniqueNumbers } from "../archive/archived-decisions.ts";
 import { loadNumberedFiles } from "../archive/signed-file.ts";
@@ -11,9 +12,6 @@ import { type RepeatedDecision, selectRepeatedAwardees } from "./repeated-awarde
 
 type LostDecisionDeps = ArchiveDeps & Pick<Deps, "clock" | "decisions">;
 type LostNumberDeps = LostDecisionDeps & Pick<Deps, "mode" | "numbers" | "operation">;
-
-/** How long after a restore the signer is warned of the numbers whose files are lost. */
-const warningSeconds = 30 * 86_400;
 
 /**
  * Lists the signed decisions that a restore took from the tables, and that this draft would repeat. Ask
@@ -27,7 +25,10 @@ export async function listRepeatedDecisions(deps: LostDecisionDeps, draft: Decis
 
   return files.flat().flatMap(({ paper: { number, date, record } }) => {
     const awardees = record ? selectRepeatedAwardees(draft, record) : [];
-    return awardees.length === 0 ? [] : { number, date, awardees, isSameDraft: record?.decisionId === draft.id };
+    const original = record?.amends?.decisionId === draft.id ? record.amends : undefined;
+    return awardees.length === 0
+      ? []
+      : { number, date, awardees, original, isSameDraft: record?.decisionId === draft.id };
   });
 }
 
@@ -35,7 +36,7 @@ export async function listRepeatedDecisions(deps: LostDecisionDeps, draft: Decis
 export async function listLostNumbers(deps: LostNumberDeps): Promise<NumberInYear[]> {
   const now = deps.clock.now();
   const { isHeld, liveSince } = await deps.operation.load();
-  const isRecentlyRestored = isHeld || (liveSince !== undefined && now < addSeconds(liveSince, warningSeconds));
+  const isRecentlyRestored = isHeld || (liveSince !== undefined && now < addSeconds(liveSince, restoreNoticeSeconds));
   if (!isRecentlyRestored) return [];
 
   const lost = await mapInBatches(listYearsAround(now, now), (year) => listLostInYear(deps, year));

@@ -9,21 +9,23 @@ export type RepeatedDecision = {
   readonly awardees: readonly Awardee[];
   /** It was issued from this very draft, whose content now differs. */
   readonly isSameDraft: boolean;
+  /** Set if it amends the decision that was issued from this very draft. */
+  readonly original: { readonly number: DecisionNumber; readonly date: LocalDate } | undefined;
 };
 
 type Draft = Pick<Decision, "amends" | "award" | "awardees" | "year">;
 
 /** Selects the awardees for whom a signed decision has already done what the draft would do. */
 export function selectRepeatedAwardees(draft: Draft, signed: SignedRecord): Awardee[] {
-  const isAmendment = draft.amends !== undefined || signed.amends !== undefined;
-  const isRepeated = isAmendment ? isAmendedAlike : isHonouredAlike;
+  const isRepeated = draft.amends ? isAmendedAlike : isHonouredAlike;
   return draft.awardees.filter((awardee) => isRepeated(awardee, draft, signed));
 }
 
 /** A lost dossier that is submitted again has a new id, so the nominee is compared too. */
 function isHonouredAlike({ nominationId, nominee, renamed, respelled }: Awardee, draft: Draft, signed: SignedRecord) {
+  // An amendment that names the dossier proves its award too, even if the original's file is lost.
   if (signed.awardees.some((line) => line.nominationId === nominationId)) return true;
-  if (draft.award !== signed.award || draft.year !== signed.year) return false;
+  if (signed.amends || draft.award !== signed.award || draft.year !== signed.year) return false;
 
   const names = [nominee.name, renamed?.name, respelled?.line.name].filter((name) => name !== undefined);
   return signed.awardees

@@ -7,6 +7,7 @@ import { digestWithout } from "../../values/audit-chain.ts";
  */
 const fieldsExcludedFromDigest = [
   "amendedBy",
+  "restoredAmendments",
   "pending",
   "signedPlaces",
   "signedMode",

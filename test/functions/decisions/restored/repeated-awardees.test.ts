@@ -49,7 +49,11 @@ it.each([
   ["the same correction", amend("Hà"), amend("Hà"), 1],
   ["another correction", amend("Hà"), amend("Hoa"), 0],
   ["a revocation after a correction", amend("Hà"), amend(), 0],
-  ["an award after an amendment", amend(), undefined, 0],
+  ["the award that an amendment proves", amend(), undefined, 1],
 ])("counts the repeated awardees for %s", (_name, lost, amends, count) => {
   expect(selectRepeatedAwardees({ ...draftFor("n-1"), amends }, { ...signed, amends: lost })).toHaveLength(count);
+});
+
+it("lets a new dossier follow a revoked award", () => {
+  expect(selectRepeatedAwardees(draftFor("n-2"), { ...signed, amends: amend() })).toEqual([]);
 });

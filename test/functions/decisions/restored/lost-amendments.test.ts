@@ -1,0 +1,145 @@
+// @module-tag premerge
+
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { checkAmendments } from "#functions/audit/checks/check-amendments.rules.ts";
+import { verifyRowsOfDecision } from "#functions/audit/verify/verify-award-rows.ts";
+import { verifyAgainstSignedFile } from "#functions/audit/verify/verify-signed.ts";
+import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
+import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { restoreLostAmendments } from "#functions/decisions/restored/lost-amendments.ts";
+import { restoreFile } from "#functions/decisions/restored/restore-file.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { AmendingAct } from "#schemas/nominations/nomination.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
+import { anId } from "#test/support/a-session.ts";
+import { anApproval, decisionFixture } from "../decision-fixture.ts";
+
+let deps: Awaited<ReturnType<typeof decisionFixture>>;
+let reset: () => void;
+let original: Decision;
+let ids: string[];
+beforeAll(async () => {
+  deps = await decisionFixture();
+  original = await deps.draft([await deps.nominate(), await deps.nominate()]);
+  ids = original.awardees.map(({ nominationId }) => nominationId);
+  reset = deps.keep();
+});
+beforeEach(() => {
+  reset();
+});
+afterAll(() => deps.close());
+
+/** Signs and publishes a draft, and returns its PDF. */
+async function issue(decisionId: string): Promise<string> {
+  const approval = anApproval(deps.clock.now());
+  await deps.decisions.save({ ...(await deps.getDecision(decisionId)), state: "approved", approval });
+  await issueDecision(deps, { decisionId });
+  await publishDecision(deps, { decisionId });
+  for (const nominationId of ids) await closeNomination(deps, { nominationId, outcome: { outcome: "advanced" } });
+  return Buffer.from(await deps.archive.read((await deps.getDecision(decisionId)).file!)).toString("base64");
+}
+
+const acts = ["correct", "change", "revoke"] as const;
+
+/** Amends the first awardee's line. */
+async function draftAmendment(act: AmendingAct): Promise<string> {
+  const id = anId("d", 700 + acts.indexOf(act));
+  await startAmendment(deps, {
+    id,
+    act,
+    original: original.id,
+    nominationIds: ids.slice(0, 1),
+    changes: act === "revoke" ? [] : [{ nominationId: ids[0]!, part: "name", to: `HTX ${act}` }],
+    reason: "Kê khai sai. Đã xác minh.",
+    basis: "Điều 96 Luật Thi đua, khen thưởng",
+    askedBy: "Thanh tra Liên minh",
+  });
+  return id;
+}
+
+async function handBack(pdf: string) {
+  expect(await restoreFile(deps, { restoreFile: pdf })).toMatchObject({ outcome: "archived" });
+  await restoreLostAmendments(deps);
+}
+
+/** Includes the emails that wait for a daily digest. */
+function watchMails() {
+  const spies = [vi.spyOn(deps.mailer, "send").mockClear(), vi.spyOn(deps.mailer, "sendQueued").mockClear()];
+  return () => spies.flatMap(({ mock }) => mock.calls.flat());
+}
+
+async function loadStanding() {
+  const decision = await deps.getDecision(original.id);
+  const events = await deps.nominations.listEvents(ids[0]!);
+  const checks = [...(await verifyAgainstSignedFile(deps, decision)), ...(await verifyRowsOfDecision(deps, decision))];
+  return {
+    dossiers: (await deps.nominations.findMany(ids)).map((dossier) => [awardStanding(dossier), dossier.amended]),
+    history: new Set(events.filter(({ kind }) => kind === "amended" || kind === "revoked").map(({ facts }) => facts)),
+    certificates: await loadCertificates(deps, { decisionId: original.id, only: undefined, isMock: true }),
+    register: await deps.registry.listPastAwards("htx-quy-anh"),
+    differences: checks.flatMap(({ differences }) => differences),
+  };
+}
+
+it.each(
+  [[0], [0, 1], [1, 0], [0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]].map((order) => [order]),
+)(
+  "restores the dossier, the certificate and the register from amendments that come back in the order %j",
+  async (order) => {
+    await issue(original.id);
+    const loseDisk = deps.keep();
+    const pdfs = [];
+    for (const act of acts.slice(0, order.length)) pdfs.push(await issue(await draftAmendment(act)));
+    const expected = await loadStanding();
+    loseDisk();
+    expect(await loadStanding()).not.toEqual(expected);
+
+    for (const index of order) await handBack(pdfs[index]!);
+    expect(await loadStanding()).toEqual(expected);
+    expect(checkAmendments({ decision: await deps.getDecision(original.id), others: [] }).differences).toEqual([]);
+  },
+);
+
+it.each(acts)("applies a lost act (%s) to a draft that regains its number", async (act) => {
+  const pdfs = [await issue(original.id), await issue(await draftAmendment(act))];
+  const expected = await loadStanding();
+  reset();
+  const listMails = watchMails();
+
+  for (const pdf of pdfs.toReversed()) await handBack(pdf);
+  await issue(original.id);
+
+  expect(await loadStanding()).toEqual(expected);
+  const congratulated = listMails().flatMap(({ result }) => result?.nominationIds ?? []);
+  expect(new Set(congratulated)).toEqual(new Set(act === "revoke" ? ids.slice(1) : ids));
+});
+
+it("gives no new number to a draft of which only the revocation came back", async () => {
+  await issue(original.id);
+  const revocation = await issue(await draftAmendment("revoke"));
+  reset();
+  await handBack(revocation);
+  await expect(issue(original.id)).rejects.toThrow("repeats decision 2");
+});
+
+it("applies an amendment whose draft is in the backup at once, and not twice when it is signed again", async () => {
+  await issue(original.id);
+  const correctionId = await draftAmendment("correct");
+  const restoreTables = deps.keepTables();
+  await issue(correctionId);
+  await issue(await draftAmendment("revoke"));
+  const expected = await loadStanding();
+  restoreTables();
+  const listMails = watchMails();
+
+  await restoreLostAmendments(deps);
+  expect(await loadStanding()).toEqual(expected);
+
+  await issue(correctionId);
+  expect(await loadStanding()).toEqual(expected);
+  expect((await deps.getDecision(original.id)).pending).toBeUndefined();
+  expect(listMails().filter(({ kind }) => kind === "amended")).toEqual([]);
+});
