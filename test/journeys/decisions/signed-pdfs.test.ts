@@ -11,11 +11,13 @@ import { hasIntactObject, listIndexedObjects, objectPath } from "#infra/local/ho
 import { readSystemId } from "#infra/local/host/data-folder/system-id.ts";
 import { type Host, startHost } from "#infra/local/host/host.ts";
 import { closeBrowsers, createBrowser } from "#infra/scenarios/demo/browser.ts";
+import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "#infra/scenarios/demo/start-demo.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
+import { linkRoutes } from "#schemas/routes/link-routes.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { unpackOldFolder } from "#test/local/migrations/old-folder.ts";
 import { createSubmittedNomination } from "../create-nomination.ts";
@@ -29,15 +31,17 @@ async function withHost<Result>(dataDir: string, act: (host: Host) => Promise<Re
 }
 
 async function draftFor(host: Host, person: string) {
-  const { name } = await createSubmittedNomination(host, { person });
+  const nomination = await createSubmittedNomination(host, { person });
+  const { name } = nomination;
   await reviewByMail(host.url, demoUsers.reviewerIn["Gia Lai"], name, { answer: "approve" });
   await reviewByMail(host.url, demoUsers.desk, name, { answer: "approve", score: "92" });
   await draftDecision(host.url, demoUsers.desk, "dot-xuat-2022", "MERIT_CHAIR");
   await host.settled();
+  return nomination;
 }
 
-async function signAndDownload(host: Host, number: number) {
-  await signByMail(host.url, demoUsers.chairman, "Bằng khen của Chủ tịch");
+async function signAndDownload(host: Host, number: number, subject = "Bằng khen của Chủ tịch") {
+  await signByMail(host.url, demoUsers.chairman, subject);
   await host.settled();
   return Buffer.from(await createBrowser(host.url).download(`/verify/${number}/2022/decision.pdf`));
 }
@@ -121,6 +125,83 @@ it("takes a PDF that arrives after go-live without a second loss, but lets NOTHI
   writeSendingState(data, "declared");
   const regained = await withHost(data, (host) => signAndDownload(host, 1));
   expect(regained.equals(readFileSync(join(signed, "1.pdf")))).toBe(true);
+});
+
+async function draftRevocation(host: Host) {
+  const desk = await signedInBrowser(host.url, demoUsers.desk);
+  const { links } = await desk.open("/decisions?season=dot-xuat-2022");
+  const decision = links.find(({ href }) => /\/decisions\/d-\w+$/u.test(href))!.href;
+  const isAmendForm = ({ action }: { readonly action: string }) => action.includes("/amend/");
+  const preview = await desk.send(await desk.open(`${decision}/amend/revoke`), isAmendForm, {
+    scope: "whole",
+    reason: "Kê khai gian dối thành tích.",
+    basis: "khoản 1 Điều 96 Luật Thi đua, khen thưởng",
+    askedBy: "Thanh tra Liên minh",
+    action: "preview",
+  });
+  await desk.send(preview, isAmendForm, { action: "send" });
+  await host.settled();
+}
+
+it("revokes an award again from the revocation's PDF, whether the backup has its decision or only the draft", async () => {
+  await using folder = await createTempFolder();
+  const [data, SIGNED_PDFS] = [join(folder.path, "data"), join(folder.path, "signed")];
+  await createDecisionKey(join(data, "kms"));
+  mkdirSync(SIGNED_PDFS);
+  const { id, officer } = await withHost(data, async (host) => {
+    await loadBaseRegistry(host);
+    await loadDemoRegistry(host);
+    const nomination = await draftFor(host, "Siu Hủy");
+    await makeBackup(data, join(folder.path, "draft"), {});
+    writeFileSync(join(SIGNED_PDFS, "quyet-dinh.pdf"), await signAndDownload(host, 1));
+    await makeBackup(data, join(folder.path, "decision"), {});
+    await draftRevocation(host);
+    writeFileSync(join(SIGNED_PDFS, "huy-bo.pdf"), await signAndDownload(host, 2, "Thu hồi"));
+    return nomination;
+  });
+
+  for (const backup of ["decision", "draft"]) {
+    rmSync(data, { recursive: true });
+    await restoreBackup(join(folder.path, backup), data, "replace", { SIGNED_PDFS });
+    writeSendingState(data, "declared");
+    await withHost(data, async (host) => {
+      if (backup === "draft") await signAndDownload(host, 1);
+      const browser = await signedInBrowser(host.url, officer);
+      expect((await browser.open(`/nominations/${id}`)).text).toContain("Khen thưởng đã bị thu hồi");
+      expect((await browser.open(`/nominations/${id}/certificate.pdf`)).status).toBe(404);
+      const verified = await host.invoke("VerifyRecord", { asked: "01/2022" });
+      expect(verified, JSON.stringify(verified)).toMatchObject({ outcome: "fits" });
+    });
+  }
+});
+
+it("mentions lost work on the page for an unknown link of any kind, or an unknown receipt", async () => {
+  await using folder = await createTempFolder();
+  const [data, backup] = [join(folder.path, "data"), join(folder.path, "backup")];
+  const [token, notice] = ["a".repeat(43), "đã được khôi phục từ bản sao lưu"];
+  await withHost(data, async (host) => {
+    await loadBaseRegistry(host);
+    expect((await createBrowser(host.url).open(linkRoutes.ballot(token))).text).not.toContain(notice);
+    await makeBackup(data, backup, {});
+  });
+  await restoreBackup(backup, data, "replace", {});
+
+  await withHost(data, async (host) => {
+    const browser = createBrowser(host.url);
+    for (const toPath of Object.values(linkRoutes)) {
+      const { status, text } = await browser.open(toPath(token));
+      expect([status, text], toPath(token)).toEqual([404, expect.stringContaining(notice)]);
+    }
+    expect((await browser.open(linkRoutes.ballot(token.slice(1)))).text).not.toContain(notice);
+
+    const receipt = { session: "s-0000000000000001", receipt: "ABCD EFGH JKLM 2345" };
+    const answer = await browser.send(
+      await browser.open("/receipts"),
+      ({ action }) => action.endsWith("/receipts"),
+      receipt,
+    );
+    expect(answer.text).toContain(notice);
+  });
 });
 
 it("mends an earlier release's backup with its own PDF, and refuses that of another system", async () => {

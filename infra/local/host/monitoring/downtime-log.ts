@@ -16,6 +16,9 @@ const Stored = z.object({
 /** A restart within this time loses no ballot: a browser's request would still be waiting. */
 const minOutageMs = 10_000;
 
+/** A longer gap means that the computer slept, the process was stopped, or network time has corrected the clock. */
+const maxGapMs = 60_000;
+
 const maxBehindMs = 86_400_000;
 /** Longer than an office closes for Tết, or a repair takes. */
 const maxAheadMs = 45 * 86_400_000;
@@ -41,6 +44,11 @@ export type DowntimeLog = {
   readonly beat: () => void;
   /** Adds an outage that began at `from` and lasts until now. */
   readonly add: (from: number) => void;
+  /**
+   * Adds an outage if the machine's clock has leapt since the last call, or since the log was opened. Returns whether
+   * it has. Call it every few seconds, but only while the clock is trusted.
+   */
+  readonly noteGap: () => boolean;
   readonly unreported: () => readonly Outage[];
   readonly markReported: (outages: readonly Outage[]) => void;
 };
@@ -64,6 +72,18 @@ function openDowntimeLog(folder: string, now: () => number): DowntimeLog {
     beat();
   };
 
+  let lookedAt = Date.now();
+  const noteGap = () => {
+    const gapMs = Date.now() - lookedAt;
+    lookedAt += gapMs;
+    if (gapMs <= maxGapMs) return false;
+
+    // A machine without a clock battery may start at a time before its last beat.
+    const ranUntil = stored && stored.seenAt < now() ? stored.seenAt : 0;
+    add(Math.max(now() - gapMs, ranUntil));
+    return true;
+  };
+
   const jump = describeClockJump(stored?.seenAt, now());
   if (jump !== undefined) console.error(`suy-ton: ${jump}`);
   add(stored?.seenAt ?? now());
@@ -71,6 +91,7 @@ function openDowntimeLog(folder: string, now: () => number): DowntimeLog {
   return {
     beat,
     add,
+    noteGap,
     unreported: () => unreported,
     markReported: (outages) => {
       unreported = unreported.filter((outage) => !outages.includes(outage));

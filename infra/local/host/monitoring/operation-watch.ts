@@ -1,5 +1,6 @@
 import { commandLine, inDataFolder } from "#infra/installation.ts";
 import { WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
+import type { RestoreAmendmentsInput } from "#schemas/runtime/restore-file.ts";
 import { describeError, StartFailure } from "../../errors.ts";
 import { deleteLossNote, readLossNote } from "../backup/loss-note.ts";
 import { readSendingState, writeSendingState } from "../backup/sending-state.ts";
@@ -9,8 +10,6 @@ import type { DowntimeLog } from "./downtime-log.ts";
 
 const watchFunction = "WatchOperation";
 const tickMs = 2_000;
-/** A longer pause between ticks means that the computer slept or the process was stopped. */
-const maxTickGapMs = 60_000;
 /** After a failed check the next one comes sooner, to find the end of the outage. */
 const firstRetryMs = 30_000;
 const maxRetryMs = 3_600_000;
@@ -51,20 +50,13 @@ const unavailable: Invocation = {
 export async function startOperationWatch(options: WatchOptions): Promise<OperationWatch> {
   const { folder, clock, downtime, invoke, hasOwnDatabase, onFatalError } = options;
   let downSince: number | undefined;
-  let lastTick = Date.now();
   let isStopped = false;
   let latest: WatchOperationOutput | undefined;
   let cancelRetry: () => void = () => undefined;
 
-  const noteSleep = () => {
-    const gapMs = Date.now() - lastTick;
-    lastTick = Date.now();
-    if (gapMs > maxTickGapMs) downtime.add(clock.now() - gapMs);
-  };
-
   const check = async (sending?: "live" | "held"): Promise<Invocation> => {
     if (!options.isClockTrusted()) return unavailable;
-    noteSleep();
+    downtime.noteGap();
     const startedAt = clock.now();
     if (downSince !== undefined) downtime.add(downSince);
     const outages = downtime.unreported();
@@ -95,9 +87,11 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
     return true;
   };
 
+  if (options.isClockTrusted()) downtime.noteGap();
   const storedState = readSendingState(folder);
   if (storedState === undefined) writeSendingState(folder, "live");
   let isHeld = storedState === "declared" || (storedState === "held" && hasOwnDatabase);
+  if (isHeld) await restoreAmendments(invoke);
   if (storedState === "declared") {
     // It was declared live before it ever ran, so the table does not know yet that it is a copy.
     if (hasOwnDatabase) await check("held");
@@ -117,8 +111,9 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
 
   const tick = async () => {
     if (!options.isClockTrusted()) return;
-    noteSleep();
+    const hadGap = downtime.noteGap();
     downtime.beat();
+    if (hadGap) await check();
     if (!isHeld || readSendingState(folder) !== "declared") return;
     isHeld = false;
     isHeld = !(await goLive());
@@ -149,4 +144,14 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
       cancelRetry();
     },
   };
+}
+
+/** Without this, a restored copy would print a revoked award's certificate until the next hourly run. */
+async function restoreAmendments(invoke: Invoke): Promise<void> {
+  const input: RestoreAmendmentsInput = { only: "amendments" };
+  const { outcome } = await invoke("SealRecords", JSON.stringify(input));
+  if (outcome !== "answered")
+    console.error(
+      "suy-ton: could not look for amendments after the backup: see the logs. It is tried again every hour",
+    );
 }
