@@ -52,6 +52,9 @@ function isLevel(shape: WordElement, unit: Size): boolean {
   if (["t", "true"].includes(shape.attribute("hr") ?? "")) return true;
 
   const { width, height } = readSize(shape, unit);
+  // A click with the line tool leaves a line of no length, which nobody sees.
+  if (isStraight(shape) && width + height < 1) return true;
+
   const isFlat = height <= maxFlatPoints || (isStraight(shape) && height <= width * maxSlope);
   return isFlat && width >= minLengthPoints && readWeightPoints(shape) <= maxWeightPoints;
 }
@@ -119,7 +122,8 @@ const typedLine = { characters: 80, heightPoints: 16, marginPoints: 4 };
 
 /** Estimates whether a level line runs through the text of its paragraph, and so may strike something out. */
 export function mayStrikeText(lines: readonly WordElement[], text: string): boolean {
-  if (lines.length === 0 || isLetterheadText(text)) return false;
+  const hasWords = /[\p{L}\d]/u.test(text);
+  if (lines.length === 0 || !hasWords || isLetterheadText(text)) return false;
 
   const { characters, heightPoints, marginPoints } = typedLine;
   const textHeight = Math.ceil(text.trim().length / characters) * heightPoints;

@@ -43,24 +43,24 @@ export function layOutTable(rows: readonly Row[], limit: TextLimit): WordBlock[]
 }
 
 function judgeStacking(row: Row, isHeading: boolean): "none" | "paired" | "uncertain" {
-  const isStackedBesideRows = row.some((cell) => cell.rowSpan > 1 && isSpacedList(toStack(cell), isHeading));
-  if (isStackedBesideRows) return "uncertain";
-
   const stacks = row.map(toStack).filter((stack) => stack.length > 1);
   if (stacks.every((stack) => listTexts(stack).length < 2)) return "none";
 
   const hasFigures = stacks.some(isMostlyFigures);
-  if (stacks.length === 1) return hasFigures && row.some(isOneLongLine) ? "uncertain" : "none";
   if (!hasFigures && (isHeading || isLetterhead(stacks))) return "none";
+  if (row.some(isStackedBesideRows)) return "uncertain";
+  if (stacks.length === 1) return hasFigures && row.some(isOneLongLine) ? "uncertain" : "none";
 
   const patterns = new Set(stacks.map((stack) => stack.map((line) => line !== undefined).join()));
   if (patterns.size === 1) return "paired";
   return hasFigures || stacks.some((stack) => stack.includes(undefined)) ? "uncertain" : "none";
 }
 
-/** A heading over two rows is often padded with empty lines, which mean nothing. */
-const isSpacedList = (stack: Stack, isHeading: boolean): boolean =>
-  listTexts(stack).length > 1 && (isMostlyFigures(stack) || (!isHeading && stack.includes(undefined)));
+/** The lines of a merged cell may stand level with the rows that it spans. */
+function isStackedBesideRows(cell: WordCell): boolean {
+  const stack = toStack(cell);
+  return cell.rowSpan > 1 && listTexts(stack).length > 1 && (isMostlyFigures(stack) || stack.includes(undefined));
+}
 
 function isMostlyFigures(stack: Stack): boolean {
   const texts = listTexts(stack).filter((text) => !/^[-–—.…]*$/u.test(text));
@@ -72,7 +72,7 @@ const isLetterhead = (stacks: readonly Stack[]): boolean =>
   stacks.every((stack) => listTexts(stack).some((text) => isLetterheadText(text) || signing.test(text)));
 
 const signing =
-  /^\(ký|^(?:người (?:báo cáo|lập|viết)|xác nhận|thủ trưởng|giám đốc|chủ tịch|chủ trì|thư ký|[tk][mt]\.)/iu;
+  /^\((?:chữ )?ký|^(?:người (?:báo cáo|lập|viết)|xác nhận|thủ trưởng|giám đốc|chủ tịch|chủ trì|thư ký|[tk][mt]\.)/iu;
 
 function isOneLongLine(cell: WordCell): boolean {
   const [first = "", ...others] = listTexts(toStack(cell));

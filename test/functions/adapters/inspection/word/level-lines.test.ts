@@ -18,6 +18,7 @@ it.each([
   ["a group of lines", drawing(tag("wgp", shape("line", 0), shape("line", 1)))],
   ["a VML line", tag("pict", '<v:line from="1in,2.4pt" to="5cm,2.45pt"/>')],
   ["a VML connector", tag("pict", '<v:shape type="#_x0000_t32" style="margin-top:1pt;width:99pt;height:.05pt"/>')],
+  ["a line of no length", tag("pict", '<v:line from="9pt,0" to="9pt,0"/>')],
   ["a flat VML group", vmlGroup(".5pt")],
   ["a horizontal rule", tag("pict", '<v:rect style="width:0;height:1.5pt" o:hr="t"/>')],
 ])("has no words for %s", (_, drawn) => {

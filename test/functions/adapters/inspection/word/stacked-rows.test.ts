@@ -50,3 +50,13 @@ it.each([
 ])("neither splits nor marks %s", (_, cells) => {
   expect(show(cells)).toMatchObject({ rows: { length: 1 }, isMarked: false });
 });
+
+it.each([
+  ["Cà phê", true],
+  ["GIÁM ĐỐC", false],
+])("marks a padded cell that spans rows and begins with %s: %s", (first, isMarked) => {
+  const merged = (state: string, ...lines: string[]) =>
+    tag("tc", tag("tcPr", value("vMerge", state)), ...lines.map((line) => paragraph(run(line))));
+  const rows = [merged("restart", first, "", "Hồ tiêu") + cell("820"), merged("continue") + cell("310")];
+  expect(show(cell("Mục") + cell("Tấn"), ...rows).isMarked).toBe(isMarked);
+});
