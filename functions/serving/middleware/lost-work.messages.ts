@@ -15,7 +15,7 @@ export const lostWorkMessages = defineMessages({
     title: "The system was restored from a backup",
     period: ({ since, until }) =>
       `Work from ${formatDateTime(since, "en")} to ${formatDateTime(until, "en")} may have been lost.`,
-    link: "A link that was emailed in that time may no longer open. If yours was, open your newest email, or sign in on the home page to see your tasks. If you find nothing, use the contact below.",
+    link: "A link in an email from that time may no longer open. If yours is from then, open your newest email, or sign in on the home page to see your tasks. If you find nothing, use the contact below.",
     receipt: "If you voted in that time, open the newest email about this vote to see whether you must vote again.",
   },
 });

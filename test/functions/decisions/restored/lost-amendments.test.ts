@@ -23,7 +23,8 @@ let original: Decision;
 let ids: string[];
 beforeAll(async () => {
   deps = await decisionFixture();
-  original = await deps.draft([await deps.nominate(), await deps.nominate()]);
+  const senders = { ownerId: "htx-po-ko", allianceId: "lm-kon-tum" };
+  original = await deps.draft([await deps.nominate(senders), await deps.nominate(senders)]);
   ids = original.awardees.map(({ nominationId }) => nominationId);
   reset = deps.keep();
 });

@@ -15,7 +15,7 @@ const refuse = () => Promise.reject(new NotFound("Nothing is here"));
 it.each([
   ["session", page({ name: "own", for: "everyone", run: refuse })],
   ["link", page({ name: "own", for: "link", run: refuse })],
-])("a page with a %s names the chosen province on its error page, after one request", async (_, handler) => {
+])("a page with a %s names the chosen province on its error page, after one request for it", async (_, handler) => {
   const alliance = { name: "Liên minh HTX tỉnh Mẫu", province: "Mẫu", helpLine: "0262 123 4567" };
   await providers.ownAlliance.get().save(alliance);
   const event = {
@@ -28,5 +28,6 @@ it.each([
     expect(statusCode).toBe(404);
     expect(body).toMatch(/Liên minh HTX tỉnh Mẫu.*0262 123 4567/u);
   });
-  expect(requests).toBe(1);
+  // The second asks whether a restore may have lost the record.
+  expect(requests).toBe(2);
 });
