@@ -1,4 +1,5 @@
 import type { Child } from "hono/jsx";
+import { keepNumbersWhole } from "./document-numbers.tsx";
 
 type Column<Key extends string> = {
   readonly key: Key;
@@ -65,7 +66,7 @@ const renderRow = <Key extends string>(columns: readonly Column<Key>[], row: Row
         <th scope="row">{row[column.key]}</th>
       ) : (
         <td data-label={labelOf(column)} class={classOf(column)}>
-          {row[column.key]}
+          {keepNumbersWhole(row[column.key])}
         </td>
       ),
     )}

@@ -5,6 +5,7 @@ import { formMessages } from "../forms/form.messages.ts";
 import { uiMessages } from "../messages/ui.messages.ts";
 import { findCurrentItem, helpRoleFor, navigationItemsFor } from "../site/navigation.rules.ts";
 import { type ActionLinks, Actions, Menu } from "./actions.tsx";
+import { keepNumbersWhole } from "./document-numbers.tsx";
 import { CsrfField } from "./forms/field.tsx";
 import { HeadBasics } from "./head-basics.tsx";
 import { Contact } from "./help-line.tsx";
@@ -205,7 +206,7 @@ export const PageHead = ({ title, lead, caption, status, actions = [] }: PageHea
   <div class="page-head">
     <div>
       {caption !== undefined && <p class="over">{caption}</p>}
-      <h1>{title}</h1>
+      <h1>{keepNumbersWhole(title)}</h1>
       {(status ?? lead) !== undefined && <p class="lead">{status === undefined ? lead : [status, " ", lead]}</p>}
     </div>
     <Actions links={actions} />
