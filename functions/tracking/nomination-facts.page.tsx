@@ -69,17 +69,40 @@ function ScoresFold({ nomination: { award, scoreSheet, dossierVersion } }: Nomin
   );
 }
 
-export function DocumentsCard({ nomination, checklist }: NominationView) {
+export function DocumentsCard(view: NominationView) {
   const { language } = usePageContext();
-  const files = checklist.slots.flatMap((entry) => entry.files);
-  const at = routes.nominationFiles(nomination.id);
-  if (files.length === 0 && nomination.state === "draft") return null;
-  const messages = nominationMessages[language];
+  if (isEmptyDraft(view)) return null;
   return (
     <div class="card">
-      <h2>{messages.files}</h2>
-      <ProvinceSubmissionFiles nomination={nomination} at={at} />
-      {files.length === 0 ? <p class="muted">{messages.noFiles}</p> : <DossierFileList files={files} at={at} />}
+      <h2>{nominationMessages[language].files}</h2>
+      <Documents {...view} />
     </div>
   );
 }
+
+export function DocumentsFold(view: NominationView) {
+  const { language } = usePageContext();
+  if (isEmptyDraft(view)) return null;
+  return (
+    <Fold title={nominationMessages[language].files}>
+      <Documents {...view} />
+    </Fold>
+  );
+}
+
+function Documents(view: NominationView) {
+  const messages = nominationMessages[usePageContext().language];
+  const files = listFiles(view);
+  const at = routes.nominationFiles(view.nomination.id);
+  return (
+    <>
+      <ProvinceSubmissionFiles nomination={view.nomination} at={at} />
+      {files.length === 0 ? <p class="muted">{messages.noFiles}</p> : <DossierFileList files={files} at={at} />}
+    </>
+  );
+}
+
+const listFiles = ({ checklist }: NominationView) => checklist.slots.flatMap((entry) => entry.files);
+
+const isEmptyDraft = (view: NominationView): boolean =>
+  view.nomination.state === "draft" && listFiles(view).length === 0;

@@ -36,7 +36,7 @@ import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { AwardActions } from "./award-actions.page.tsx";
 import { registerMessages } from "./award-register/register.messages.ts";
 import { AwardCeremony } from "./award.page.tsx";
-import { DocumentsCard, NominationFacts } from "./nomination-facts.page.tsx";
+import { DocumentsCard, DocumentsFold, NominationFacts } from "./nomination-facts.page.tsx";
 import { QuestionsSection, OpenQuestionNotice } from "./questions/questions-section.page.tsx";
 import { ActionNotice, StatusSummary } from "./status.page.tsx";
 import type { NominationView } from "./status.rules.ts";
@@ -115,6 +115,8 @@ function DossierContent(view: Props) {
   const { nomination, is, comparers, ownerEnded } = view;
   const mayCorrect = is.owner && nomination.state === "returned";
   const showsConfirmation = !ownerEnded && (mayCorrect || comparers !== undefined);
+  // The desk and the administrators come here to trace a dossier. They appraise it on another page.
+  const foldsPapers = is.desk && !is.owner && !showsConfirmation;
 
   return (
     <div>
@@ -122,8 +124,9 @@ function DossierContent(view: Props) {
       <TakeOverCard {...view} />
       <ConcernNotice concerns={view.concerns} />
       <MeritSummary {...view} />
-      <DocumentsCard {...view} />
+      {!foldsPapers && <DocumentsCard {...view} />}
       <div class="card">
+        {foldsPapers && <DocumentsFold {...view} />}
         <NominationFacts {...view} />
         <QuestionsSection {...view} />
         <SubmittedVersions {...view} />

@@ -28,7 +28,7 @@ type TracedView = NominationView & { readonly trace: Trace };
 
 const shortDay = (at: Instant) => formatShortDate(toLocalDate(at));
 
-/** Renders why a nomination waits, with whom, since and until when, and what the desk can do. */
+/** Renders why a nomination waits, whom to phone and what the desk can do, and then the dates. */
 export function TraceSection(view: NominationView) {
   const { language } = usePageContext();
   const { nomination, trace, otherDeciders } = view;
@@ -48,9 +48,12 @@ export function TraceSection(view: NominationView) {
           describeWait(nomination, trace, language)
         )}
       </h2>
-      <SummaryList rows={[...listHolderRows(traced, language), ...listDateRows(traced, language)]} />
+      <div class="trace-holder">
+        <SummaryList rows={listHolderRows(traced, language)} />
+      </div>
       {otherDeciders && <p>{`${ownCase.lead} ${ownCase.others(otherDeciders)}`}</p>}
       <TraceActions {...traced} />
+      <SummaryList rows={listStageRows(traced, language)} />
     </section>
   );
 }
@@ -114,7 +117,6 @@ function listDeskActs({ nomination, season, trace }: TracedView, pageContext: Pa
   return acts.filter((act) => act !== false);
 }
 
-/** Says at which stage the nomination waits, and with whom. */
 function listHolderRows({ nomination, names, trace }: TracedView, language: Language): SummaryRow[] {
   const messages = traceMessages[language];
   const isWithAuthors = nomination.state === "returned" && trace.seat?.role === "officer";
@@ -128,9 +130,23 @@ function listHolderRows({ nomination, names, trace }: TracedView, language: Lang
   );
 
   return [
-    { label: messages.stage, value: formatStage(nomination, language) },
     { label: messages.holder, value: contacts },
     ...(writer ? [{ label: writingMessages[language].label, value: writer.name }] : []),
+  ];
+}
+
+/** Says at which stage, since when and until when the nomination waits, and what follows a missed deadline. */
+function listStageRows(view: TracedView, language: Language): SummaryRow[] {
+  const { nomination, trace, now } = view;
+  const messages = traceMessages[language];
+  const { since, deadline, remindedAt } = trace;
+
+  return [
+    { label: messages.stage, value: formatStage(nomination, language) },
+    { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
+    ...(deadline ? listDeadlineRows(deadline, view, language) : []),
+    ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
+    ...(deadline && mayPassOn(trace) ? listTakeOverRows(deadline, now, language) : []),
   ];
 }
 
@@ -139,20 +155,6 @@ function formatStage(nomination: Nomination, language: Language): string | undef
 
   const stage = nomination.route[nomination.current];
   return stage && getStageTitles(stage.name, nomination).title[language];
-}
-
-/** Says since when and until when the nomination waits, and what follows a missed deadline. */
-function listDateRows(view: TracedView, language: Language): SummaryRow[] {
-  const { trace, now } = view;
-  const messages = traceMessages[language];
-  const { since, deadline, remindedAt } = trace;
-
-  return [
-    { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
-    ...(deadline ? listDeadlineRows(deadline, view, language) : []),
-    ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
-    ...(deadline && mayPassOn(trace) ? listTakeOverRows(deadline, now, language) : []),
-  ];
 }
 
 function mayPassOn({ interruption, seat, session, work, awaitsStandIn }: Trace): boolean {
@@ -184,8 +186,8 @@ export function DueDate({ deadline: { due, isOverdue }, now }: DueProps) {
   const left = uiMessages[language].daysLeft(days);
   return (
     <>
-      {formatLongDate(toLocalDate(due), language)} –{" "}
-      {isOverdue ? <StateTag shape="alert" text={days < 0 ? left : traceMessages[language].missed} /> : left}
+      {formatLongDate(toLocalDate(due), language)}{" "}
+      {isOverdue ? <StateTag shape="alert" text={days < 0 ? left : traceMessages[language].missed} /> : `– ${left}`}
     </>
   );
 }

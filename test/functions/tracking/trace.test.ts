@@ -132,7 +132,7 @@ describe("a review", () => {
       await escalateStage(deps, { nominationId: params.id, visit: 1 });
     }
     const { rows } = await readTrace();
-    expect(rows["Hạn"]).toBe("thứ Hai, 17/10/2022 – quá hạn 3 ngày làm việc");
+    expect(rows["Hạn"]).toBe("thứ Hai, 17/10/2022 quá hạn 3 ngày làm việc");
     expect(rows["Nếu vẫn chưa xong"]).toBe("Ban Tổ chức cán bộ được giao xử lý thay từ 24/10/2022");
     expect(rows).not.toHaveProperty("Hạn ban đầu");
   });
@@ -239,4 +239,20 @@ describe("the colour of a wait", () => {
     expect((await openPage()).querySelector(".track [aria-current]")?.textContent).toContain("Đang tạm dừng");
     expect(await listAlarms()).toEqual([]);
   });
+});
+
+it("gives an administrator the holder and the remedy before the dates", async () => {
+  await deps.nominate(1);
+  expect((await readTrace(signedInAs("admin"))).html).toMatch(/<h2.*Y Lan.*Nhắc lại.*<dt>Bước.*<dt>Hạn/su);
+});
+
+it.each([
+  ["admin", "summary"],
+  ["hoa", "h2"],
+])("shows %s the papers under a %s", async (who, tag) => {
+  await deps.nominate(1);
+  const titles = (await openPage(signedInAs(who))).querySelectorAll("summary, h2");
+  expect(titles.filter(({ text }) => text.trim() === "Giấy tờ trong hồ sơ").map((one) => one.rawTagName)).toEqual([
+    tag,
+  ]);
 });

@@ -197,7 +197,7 @@ describe("a desk member's own appraisal", () => {
   it("names only her colleague as its holder", async () => {
     await nominate("Lê Thị Bạn");
     const { text } = parsePage(await showDossier(deps, await aRequest("admin")));
-    expect(text).toContain("Đang ở LMHTXVN Nguyễn Thị Sổ tccb@vca.example Từ");
+    expect(text).toMatch(/Đang ở LMHTXVN Nguyễn Thị Sổ tccb@vca.example [^@]*Bước/u);
     expect(text).not.toContain("ban@vca.example");
   });
 

@@ -68,7 +68,7 @@ describe("a returned paper dossier", () => {
     const trace = parse(html).querySelector(".trace")?.textContent;
     expect(trace).toMatch(/Đang ở\s*Liên minh.*Y Mai/u);
     expect(trace).not.toMatch(/Y Lan|Chưa có ai giữ/u);
-    expect(text).toContain("Đang ở Liên minh HTX tỉnh Kon Tum Y Mai mai@kontum.example Từ");
+    expect(text).toMatch(/Đang ở Liên minh HTX tỉnh Kon Tum Y Mai mai@kontum.example [^@]*Bước/u);
   });
 
   it("lets the administrator remind the colleague of a writer who has left", async () => {
