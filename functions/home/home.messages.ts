@@ -6,6 +6,7 @@ export const taskMessages = defineMessages({
   vi: {
     idle: "Có việc mới, ông/bà sẽ nhận thư và thấy việc đó ở đây.",
     due: "Hạn",
+    dueToday: "Hạn là hôm nay",
     missed: "Đã hết hạn",
     urgent: "Gấp: đang bỏ phiếu",
     stalledSince: (day: string) => `Đứng yên từ ${day}`,
@@ -35,7 +36,6 @@ export const taskMessages = defineMessages({
     signedTitle: "Quyết định đã ký",
     provinceAwards: {
       title: "Tỉnh đã được khen thưởng",
-      including: (decision: string, names: string) => `${decision}, trong đó có ${names}`,
       cut: "Ở đây chỉ hiện những quyết định gần đây.",
     },
     sentTitle: "Đã xong phần ông/bà",
@@ -74,6 +74,7 @@ export const taskMessages = defineMessages({
   en: {
     idle: "When there is something to do, you will get an email and find it here.",
     due: "Due",
+    dueToday: "Due today",
     missed: "Was due",
     urgent: "Urgent: a vote is open",
     stalledSince: (day) => `Stalled since ${day}`,
@@ -103,7 +104,6 @@ export const taskMessages = defineMessages({
     signedTitle: "Signed decisions",
     provinceAwards: {
       title: "Awards in your province",
-      including: (decision, names) => `${decision}, which includes ${names}`,
       cut: "Only recent decisions are shown here.",
     },
     sentTitle: "Your part is done",

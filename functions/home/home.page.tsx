@@ -1,6 +1,5 @@
 import type { Child } from "hono/jsx";
 import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
-import { Actions } from "#functions/platform/components/actions.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -135,10 +134,10 @@ const SentRows = ({ id, title, rows, children }: SentProps) =>
     <section aria-labelledby={id}>
       <h2 id={id}>{title}</h2>
       <dl class="home-sent">
-        {rows.map(({ title: subject, href, status, progress }) => (
+        {rows.map(({ title: subject, caption, href, status, progress }) => (
           <div>
             <dt>
-              <a href={href}>{subject}</a>
+              <a href={href}>{subject}</a> {caption !== undefined && <span class="facts">{caption}</span>}
             </dt>
             <dd>
               {progress && <RouteDots nomination={progress} />}
@@ -166,5 +165,14 @@ function FurtherLinks({ viewer, linkPath = "" }: Props) {
     [listCoveredSeats(viewer.seats).length > 0, routes.standIn(), messages.nameStandIn],
     [isHead, routes.registryOrganisationPeople(nationalAllianceId), messages.proposeAdministrator],
   ];
-  return <Actions links={links.map(([isShown, href, text]) => isShown && { href, text })} />;
+  const shown = links.filter(([isShown]) => isShown);
+  if (shown.length === 0) return null;
+
+  return (
+    <div class="acts further-links">
+      {shown.map(([, href, text]) => (
+        <a href={href}>{text}</a>
+      ))}
+    </div>
+  );
 }

@@ -23,13 +23,15 @@ import { printedName, printedNominee } from "#schemas/rules/decisions/issued-awa
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { formatDateTime, formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
+import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { taskMessages } from "./home.messages.ts";
 
 /** Something that a person has sent on, and where it is now. */
 export type SentRow = {
   readonly title: string;
+  /** The award, or what a decision amends. */
+  readonly caption?: string;
   readonly href: string;
   readonly status: string;
   /** Set for a dossier that is still on its way. */
@@ -53,7 +55,8 @@ export const describeSentDossiers = (
   language: Language,
 ): SentRow[] =>
   nominations.map((nomination) => ({
-    title: `${shortAwardName(proposedAward(nomination))[language]}: ${labelNominee(printedNominee(nomination))}`,
+    title: labelNominee(printedNominee(nomination)),
+    caption: shortAwardName(proposedAward(nomination))[language],
     href: routes.nomination(nomination.id),
     status: describeProgress(nomination, turns.get(nomination.id), now, language),
     ...(nomination.state !== "closed" && { progress: nomination }),
@@ -89,7 +92,7 @@ function describeWait(nomination: ListedNomination, turn: Turn, now: Instant, la
 
 function describeDue(due: Instant, now: Instant, language: Language): string {
   const messages = taskMessages[language];
-  return `${due < now ? messages.missed : messages.due} ${formatLongDate(toLocalDate(due), language)}.`;
+  return `${due < now ? messages.missed : messages.due} ${formatShortDate(toLocalDate(due))}.`;
 }
 
 /** Describes the unanswered requests to join of a person's own units. */
@@ -124,12 +127,10 @@ export function describeProvinceAwards(awarded: readonly ListedNomination[], lan
     const names = [...new Set(awards.map((one) => printedNominee(one).name))];
     const named = names.slice(0, maxNames).join(", ") + (names.length > maxNames ? "…" : "");
     return {
-      title: shortAwardName(first.award)[language],
+      title: named,
+      caption: shortAwardName(first.award)[language],
       href: awardsPath({ decision }),
-      status: taskMessages[language].provinceAwards.including(
-        decisionDetailMessages[language].title(first.decisionNumber ?? ""),
-        named,
-      ),
+      status: decisionDetailMessages[language].title(first.decisionNumber ?? ""),
     };
   });
 }
@@ -147,7 +148,8 @@ export const describeSigned = (decisions: readonly Decision[], language: Languag
       const isIssued = state === "published" && number !== undefined && date !== undefined;
       const messages = taskMessages[language];
       return {
-        title: `${decisionCaption({ award, amends }, language)}: ${shorten(names)}`,
+        title: shorten(names),
+        caption: decisionCaption({ award, amends }, language),
         href: isIssued ? routes.verifyDecision(String(number), date.slice(0, 4)) : routes.toSign(),
         status: isIssued
           ? messages.signed(formatDecisionNumber(number), formatLongDate(date, language))

@@ -9,11 +9,11 @@ import { councilDayMessages } from "#functions/votes/session/early/council-day.m
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
-import { rowGroup, rowSubjects, rowTitle } from "#functions/work/row-text.rules.ts";
+import { rowGroup, rowSubjects, splitRowTitle } from "#functions/work/row-text.rules.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { councilDayPath } from "#schemas/routes/season-path.ts";
-import { formatDateTime, formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { taskMessages } from "./home.messages.ts";
 
@@ -35,7 +35,7 @@ export function TaskListItem(props: Props) {
   return (
     <li>
       <div>
-        <h2>{rowTitle(task, language)}</h2>
+        <TaskTitle task={task} />
         {notes.length > 0 && <p>{notes.join(" ")}</p>}
         {task.kind === "bloc" && <AwardRefusalLinks task={task} />}
         {task.kind === "noPlace" && task.nomination && (
@@ -61,6 +61,17 @@ export function TaskListItem(props: Props) {
         <TaskButton {...props} />
       </div>
     </li>
+  );
+}
+
+function TaskTitle({ task }: Pick<Props, "task">) {
+  const { act, subject } = splitRowTitle(task, usePageContext().language);
+  if (subject === "") return <h2>{act}</h2>;
+  return (
+    <h2>
+      {act}
+      <span class="hidden">:</span> <span class="task-subject">{subject}</span>
+    </h2>
   );
 }
 
@@ -102,32 +113,18 @@ function AwardRefusalLinks({ task }: Pick<Props, "task">) {
 const kindsDueAtTime: readonly TaskRow["kind"][] = ["ballot", "chair", "seat", "refusal", "turnout", "callMembers"];
 
 function Deadline({ task, now }: Pick<Props, "now" | "task">) {
-  const { language } = usePageContext();
-  const isUrgent = task.isUrgent === true && task.kind !== "blockedDecision";
-  const delay = describeDelay(task, now, language);
-  const due = task.deadline?.due;
+  const messages = taskMessages[usePageContext().language];
+  const { kind, stalledSince, deadline } = task;
+  const isUrgent = task.isUrgent === true && kind !== "blockedDecision";
   return (
     <>
-      {isUrgent && <AlertTag text={taskMessages[language].urgent} />}
-      {delay !== undefined && <AlertTag text={delay} />}
-      {due !== undefined && <DueDate kind={task.kind} due={due} now={now} />}
+      {isUrgent && <AlertTag text={messages.urgent} />}
+      {stalledSince !== undefined && (
+        <AlertTag text={messages.stalledSince(formatShortDate(toLocalDate(stalledSince)))} />
+      )}
+      {deadline && <DueDate task={task} due={deadline.due} now={now} />}
     </>
   );
-}
-
-/** Says since when a task is stalled or how late it is. Undefined if it is neither. */
-function describeDelay(task: TaskRow, now: Instant, language: Language): string | undefined {
-  const { stalledSince, deadline, isOptional } = task;
-  if (stalledSince !== undefined)
-    return taskMessages[language].stalledSince(formatShortDate(toLocalDate(stalledSince)));
-
-  const due = deadline?.due;
-  const isOverdue = due !== undefined && due < now;
-  if (!isOverdue || isOptional) return undefined;
-
-  const daysLeft = workingDaysBetween(now, due);
-  const text = daysLeft < 0 ? uiMessages[language].daysLeft(daysLeft) : pendingReviewMessages[language].states.late;
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function AlertTag({ text }: { readonly text: string }) {
@@ -138,35 +135,30 @@ function AlertTag({ text }: { readonly text: string }) {
   );
 }
 
-type DueDateProps = { readonly kind: TaskRow["kind"]; readonly due: Instant; readonly now: Instant };
+/** A deadline within so many working days stands out. */
+const nearDeadlineDays = 5;
 
-function DueDate({ kind, due, now }: DueDateProps) {
+/** States a deadline once: as the delay, as today, or as its date. */
+function DueDate({ task, due, now }: Pick<Props, "now" | "task"> & { readonly due: Instant }) {
   const { language } = usePageContext();
   const messages = taskMessages[language];
-  const date = kindsDueAtTime.includes(kind)
-    ? formatDateTime(due, language)
-    : formatLongDate(toLocalDate(due), language);
+  const daysLeft = workingDaysBetween(now, due);
+  const isDueAtTime = kindsDueAtTime.includes(task.kind);
+  const date = isDueAtTime ? formatDateTime(due, language) : formatShortDate(toLocalDate(due));
 
-  const isOverdue = due < now;
-  return (
-    <>
-      <p>
-        {isOverdue ? messages.missed : messages.due} {date}
-      </p>
-      {!isOverdue && <Countdown due={due} now={now} />}
-    </>
-  );
+  if (due < now) {
+    const needsAlert = !task.isOptional && task.stalledSince === undefined;
+    return needsAlert ? <AlertTag text={describeDelay(daysLeft, language)} /> : <p>{`${messages.missed} ${date}`}</p>;
+  }
+
+  const isDueTonight = !isDueAtTime && toLocalDate(due) === toLocalDate(now);
+  const text = isDueTonight ? messages.dueToday : `${messages.due} ${date}`;
+  return <p>{daysLeft <= nearDeadlineDays ? <strong>{text}</strong> : text}</p>;
 }
 
-/** A deadline further away needs no countdown. */
-const countdownDays = 10;
-
-function Countdown({ due, now }: Pick<DueDateProps, "due" | "now">) {
-  const { language } = usePageContext();
-  const daysLeft = workingDaysBetween(now, due);
-  const isToday = toLocalDate(due) === toLocalDate(now);
-  const isNear = isToday || (daysLeft > 0 && daysLeft <= countdownDays);
-  return isNear ? <p class="facts">{uiMessages[language].daysLeft(daysLeft)}</p> : null;
+function describeDelay(daysLeft: number, language: Language): string {
+  const text = daysLeft < 0 ? uiMessages[language].daysLeft(daysLeft) : pendingReviewMessages[language].states.late;
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 function TaskButton({ task, kind, linkPath, email }: Props) {

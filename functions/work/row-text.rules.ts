@@ -30,11 +30,15 @@ function hasOneSubject({ tasks, hasMore, total, subject }: Row): boolean {
 
 /** Returns a row's heading: the act with its one subject, or with the number of them. */
 export function rowTitle(row: Row, language: Language): string {
+  const { act, subject } = splitRowTitle(row, language);
+  return subject === "" ? act : `${act}: ${subject}`;
+}
+
+export function splitRowTitle(row: Row, language: Language): { readonly act: string; readonly subject: string } {
   const { kind, tasks, total = tasks.length } = row;
-  const name = subjectName(row, language);
-  const [title, noun] = workLabels[language][kind];
-  if (hasOneSubject(row)) return name === "" ? title : `${title}: ${shorten(name)}`;
-  return `${title}: ${formatRowCount(row, language)} ${rowMessages[language].noun(total, noun)}`;
+  const [act, noun] = workLabels[language][kind];
+  if (hasOneSubject(row)) return { act, subject: shorten(subjectName(row, language)) };
+  return { act, subject: `${formatRowCount(row, language)} ${rowMessages[language].noun(total, noun)}` };
 }
 
 /** Names the season or bloc, without which several rows of one kind would look alike. */

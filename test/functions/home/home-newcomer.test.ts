@@ -16,9 +16,9 @@ afterEach(() => deps.close());
 
 it("shows a newcomer where the request to join is, and calls its deadline missed", async () => {
   const place = "Đang chờ Liên minh HTX Kon Tum xác nhận.";
-  expect((await deps.home("khac")).text).toContain(`${place} Hạn thứ Hai, 17/10/2022`);
+  expect((await deps.home("khac")).text).toContain(`${place} Hạn 17/10/2022`);
   deps.setNow("2022-12-29T03:00:00.000Z");
-  expect((await deps.home("khac")).text).toContain(`${place} Đã hết hạn thứ Hai, 17/10/2022`);
+  expect((await deps.home("khac")).text).toContain(`${place} Đã hết hạn 17/10/2022`);
 });
 
 it("asks a newcomer to correct a refused request", async () => {

@@ -56,7 +56,7 @@ describe("the home page", () => {
       "Đang nhận đề nghị khen thưởng: Đột xuất 2022",
       "Đã xong phần ông/bà",
     ]);
-    expect(page.text).toMatch(/HTX Số 3 Đang ở bước: .* Hạn thứ Năm, 20\/10\/2022/u);
+    expect(page.text).toMatch(/HTX Số 3 Cờ thi đua Đang ở bước: .* Hạn 20\/10\/2022/u);
   });
 
   it("shows a new officer the open seasons, until they close", async () => {
@@ -214,8 +214,19 @@ describe("the home page", () => {
     const recordStalls = await createStallRecorder(deps, []);
     await recordStalls([{ nomination, stage, adrift: false }]);
     expect(await deps.rows("desk")).toEqual(["Đôn đốc nơi đang giữ: HTX Số 1"]);
-    for (const personId of ["desk", "lan", "hoa"])
-      expect((await deps.home(personId)).text).toContain("Đã hết hạn thứ Năm, 20/10/2022");
+    for (const personId of ["desk", "lan"])
+      expect((await deps.home(personId)).text).toContain("Quá hạn 2 ngày làm việc");
+    expect((await deps.home("hoa")).text).toContain("Đã hết hạn 20/10/2022");
+  });
+
+  it.each([
+    ["2022-10-18", "Hạn 20/10/2022"],
+    ["2022-10-20", "Hạn là hôm nay"],
+    ["2022-10-21", "Quá hạn 1 ngày làm việc"],
+  ])("states a task's deadline once on %s", async (day, deadline) => {
+    await deps.waitAt(1, "province-review");
+    deps.setNow(`${day}T03:00:00.000Z`);
+    expect((await deps.home("lan")).text).toContain(`. ${deadline} Mở hồ sơ`);
   });
 
   it.each([

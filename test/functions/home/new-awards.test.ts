@@ -72,8 +72,8 @@ it("tells a province who won, and marks a list of names that goes on", () => {
   const won = ["HTX A", "HTX B", "HTX C"].map((name) =>
     aDraft({ decisionId: anId("d", 1), nominee: { kind: "collective", name, organisationId: "htx-po-ko" } }),
   );
-  expect(describeProvinceAwards(won.slice(0, 1), "vi")[0]?.status).toMatch(/có HTX A$/u);
-  expect(describeProvinceAwards(won, "vi")[0]?.status).toMatch(/có HTX A, HTX B…$/u);
+  expect(describeProvinceAwards(won.slice(0, 1), "vi")[0]?.title).toMatch(/^HTX A$/u);
+  expect(describeProvinceAwards(won, "vi")[0]?.title).toMatch(/^HTX A, HTX B…$/u);
 });
 
 it("puts even an unhurried task above the awards", async () => {

@@ -24,8 +24,8 @@ it("names up to two awardees of a signed decision, and counts more", async ({ on
   await deps.createApproved(2);
   await deps.createApproved(3);
   const { text } = parsePage(await showHome(deps, aSignedInRequest(signedInAs("chu-tich"))));
-  expect(text).toContain(": HTX số 1, HTX số 2");
-  expect(text).toContain(": 03 tập thể");
+  expect(text).toContain("HTX số 1, HTX số 2 Cờ thi đua");
+  expect(text).toContain("03 tập thể Cờ thi đua");
 });
 
 it("gives a reviewer one row for each decision, and an officer one for each dossier", async ({ onTestFinished }) => {
