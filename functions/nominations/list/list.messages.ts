@@ -23,6 +23,12 @@ export const listMessages = defineMessages({
     countsOfPage: "Số trong ngoặc chỉ tính hồ sơ ở trang này.",
     moreInterrupted: "Các trang sau có thể còn hồ sơ tạm dừng hoặc bị trả lại.",
     noneOnPage: "Trang này không có thêm hồ sơ nào.",
+    unlisted: {
+      national:
+        "Nếu không thấy hồ sơ do Ban Tổ chức cán bộ hay tỉnh khác thẩm định thay, hoặc hồ sơ đã kết thúc trước khi sáp nhập tỉnh, xin",
+      ownServer: "Nếu không thấy hồ sơ đã kết thúc trước khi sáp nhập tỉnh, xin",
+      search: "tìm theo mã hồ sơ hoặc tên đơn vị",
+    },
     none: "Chưa có hồ sơ nào",
     noneNext: "Bắt đầu bằng nút ở đầu trang; chỉ mất vài phút, lưu được giữa chừng.",
     states: {
@@ -67,6 +73,11 @@ export const listMessages = defineMessages({
     countsOfPage: "The counts are those of this page only.",
     moreInterrupted: "Later pages may have more held or returned dossiers.",
     noneOnPage: "This page has no further dossiers.",
+    unlisted: {
+      national: "For a dossier that the desk or another province appraised, or one that ended before provinces merged,",
+      ownServer: "For a dossier that ended before provinces merged,",
+      search: "search by its reference or its unit’s name",
+    },
     none: "No nominations yet",
     noneNext: "Start at the top of the page; it takes a few minutes, and you can stop and continue later.",
     states: {

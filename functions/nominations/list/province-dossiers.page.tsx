@@ -61,7 +61,19 @@ export function AnsweredDossiers({ items: nominations, organisations, next, hasM
         label={messages.allianceTitle}
         {...(hasMoreInterrupted && { note: messages.moreInterrupted })}
       />
+      <SearchHint />
     </>
+  );
+}
+
+/** The list follows the province's own answers, whereas the search finds whatever its reviewers may read. */
+function SearchHint() {
+  const { language, ownAlliance } = usePageContext();
+  const { national, ownServer, search } = listMessages[language].unlisted;
+  return (
+    <p class="hint">
+      {ownAlliance ? ownServer : national} <a href={routes.search()}>{search}</a>.
+    </p>
   );
 }
 

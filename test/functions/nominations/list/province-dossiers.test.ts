@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
@@ -125,4 +126,28 @@ it("leaves out another province's dossier, which its reviewer may no longer read
 it("restarts the list at a malformed cursor", async () => {
   await answer(1);
   expect((await open("/nominations?answered=%00x")).numbers).toEqual([1]);
+});
+
+it.each<[string, Partial<Nomination>]>([
+  ["that the desk appraised", { allianceId: "lm-kon-tum" }],
+  ["that ended before a merger", { allianceId: "former", province: "Sa Thầy", state: "closed", ending: "not-chosen" }],
+])("points to the search, which finds a dossier %s", async (_, fields) => {
+  const alliance = (await deps.registry.findOrganisation("lm-kon-tum"))!;
+  const former = { ...alliance, id: "former", name: "Liên minh HTX Sa Thầy", province: "Sa Thầy", until: "2022-09-30" };
+  await deps.registry.saveEdit(
+    { organisations: [former, { ...alliance, predecessors: [former.id] }] },
+    { kind: "corrected", actor: { kind: "system" }, facts: {} },
+  );
+  const nominee = { kind: "individual", name: "Y Mai", organisationId: "htx-po-ko" } as const;
+  const after = aNominationInStage(since, ["province-review", "appraisal"], {
+    nominee,
+    holder: deskSeat,
+    current: 1,
+    ...fields,
+  });
+  await deps.nominations.save({ after, events: [] });
+
+  expect((await open()).links).toContainEqual({ text: "tìm theo mã hồ sơ hoặc tên đơn vị", href: "/search" });
+  const request = aSignedInRequest(signedInAs("lan"), { query: new URLSearchParams({ q: "HTX Pô Kô" }) });
+  expect(parsePage(await searchDossiers(deps, request)).html).toContain(`/nominations/${after.id}`);
 });
