@@ -26,7 +26,7 @@ export function ValidityCell({ day, validity }: ValidityCellProps) {
   );
 }
 
-export function ValidityTag({ day, validity }: ValidityCellProps) {
+function ValidityTag({ day, validity }: ValidityCellProps) {
   const messages = registryMessages[usePageContext().language];
   switch (validityOn(validity, day)) {
     case "in-force":

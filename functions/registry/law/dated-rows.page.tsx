@@ -1,9 +1,9 @@
 import { Fold } from "#functions/platform/components/fold.tsx";
-import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
+import { NameList, NameRow } from "#functions/platform/components/name-list.tsx";
+import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { isInForce } from "#schemas/values/dates.ts";
-import { ValidityTag } from "../validity-cell.page.tsx";
 import { lawMessages } from "./law.messages.ts";
 import type { Period } from "./row-fields.rules.ts";
 
@@ -11,43 +11,36 @@ import type { Period } from "./row-fields.rules.ts";
 export type DatedRow = {
   readonly title: string;
   readonly href: string | undefined;
-  readonly lines: readonly (string | undefined)[];
+  /** The parts of its one grey line. The row's own page has the rest. */
+  readonly facts: readonly (string | undefined)[];
   readonly period: Period;
-  readonly isConfirmed: boolean;
-  /** Says whether the row is confirmed, while it is in force. */
-  readonly mark: string;
+  /** Only an unconfirmed row has one. */
+  readonly tag: string | undefined;
 };
 
-type Props = { readonly id: string; readonly day: LocalDate; readonly rows: readonly DatedRow[] };
+type Props = { readonly day: LocalDate; readonly rows: readonly DatedRow[] };
 
-/** Renders the rows in force with their marks, and folds the earlier and later ones. */
-export function DatedRows({ id, day, rows }: Props) {
+/** Renders the rows in force, and folds the earlier and later ones. */
+export function DatedRows({ day, rows }: Props) {
   const messages = lawMessages[usePageContext().language];
-  const inForce = rows.filter(({ period }) => isInForce(period, day)).map(toListItem);
-  const others = rows
-    .filter(({ period }) => !isInForce(period, day))
-    .map((row) => ({ ...toListItem(row), badge: <ValidityTag validity={row.period} day={day} /> }));
+  const inForce = rows.filter(({ period }) => isInForce(period, day));
+  const others = rows.filter((row) => !inForce.includes(row));
   return (
     <>
-      {inForce.length > 0 ? <TaskList id={id} items={inForce} /> : <p>{messages.noneInForce}</p>}
+      {inForce.length > 0 ? <RowList rows={inForce} /> : <p>{messages.noneInForce}</p>}
       {others.length > 0 && (
         <Fold title={messages.otherRows(others.length)}>
-          <TaskList id={`${id}-other`} items={others} />
+          <RowList rows={others} />
         </Fold>
       )}
     </>
   );
 }
 
-const toListItem = ({ title, href, lines, isConfirmed, mark }: DatedRow): TaskListItem => ({
-  title,
-  href,
-  hint: lines.filter(Boolean).map((line, index) => (
-    <>
-      {index > 0 && <br />}
-      {line}
-    </>
-  )),
-  state: isConfirmed ? "done" : "missing",
-  stateLabel: mark,
-});
+const RowList = ({ rows }: Pick<Props, "rows">) => (
+  <NameList>
+    {rows.map(({ title, href, facts, tag }) => (
+      <NameRow name={title} href={href} facts={facts} status={tag && <StateTag shape="info" text={tag} />} />
+    ))}
+  </NameList>
+);

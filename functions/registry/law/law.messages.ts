@@ -5,7 +5,7 @@ export const lawMessages = defineMessages({
   vi: {
     title: "Thời hạn, căn cứ pháp lý, tiền thưởng và thẩm quyền",
     listLead:
-      "Bấm vào một dòng để xác nhận hoặc thay đổi. Việc đang chờ, phiên đã mở và quyết định đã ký giữ nguyên. Mọi lần sửa đều được ghi nhật ký.",
+      "Bấm vào một dòng để xem đầy đủ, xác nhận hoặc thay đổi. Việc đang chờ, phiên đã mở và quyết định đã ký giữ nguyên. Mọi lần sửa đều được ghi nhật ký.",
     lead: "Dự thảo và văn bản mới lấy nội dung từ đây, theo ngày của văn bản. Quyết định đã ký và phiên đã mở giữ nguyên. Mọi lần sửa đều được ghi nhật ký.",
     saved: "Đã lưu",
     back: "Về danh sách",
@@ -75,7 +75,6 @@ export const lawMessages = defineMessages({
     seasons: "Ngoại lệ của từng đợt",
     seasonsHint:
       "Danh hiệu thuộc thẩm quyền của giám đốc hợp tác xã nhưng đợt này vẫn nhận đề nghị của hợp tác xã. Hồ sơ đã lập vẫn được xét tiếp.",
-    hasException: "Có ngoại lệ",
     addException: "Thêm ngoại lệ cho một đợt",
     noException: "Không có ngoại lệ",
     noTitles: "Đợt này không xét danh hiệu nào thuộc thẩm quyền của giám đốc, nên không có gì để chọn.",
@@ -84,7 +83,7 @@ export const lawMessages = defineMessages({
   en: {
     title: "Deadlines, legal bases, prize money and competence",
     listLead:
-      "Open an entry to confirm or change it. Waiting work, opened sessions and signed decisions do not change. Every edit is logged.",
+      "Open an entry to read, confirm or change it. Waiting work, opened sessions and signed decisions do not change. Every edit is logged.",
     lead: "Drafts and new documents use these values as of their own date. Signed decisions and opened sessions do not change. Every edit is logged.",
     saved: "Saved",
     back: "Back to the list",
@@ -154,7 +153,6 @@ export const lawMessages = defineMessages({
     seasons: "Exceptions by season",
     seasonsHint:
       "Titles that a cooperative’s director grants, but for which the season still accepts its nominations. Nominations already started continue.",
-    hasException: "Exception",
     addException: "Add an exception to a season",
     noException: "No exception",
     noTitles: "This season has no title that a director confers, so there is nothing to choose.",

@@ -4,8 +4,8 @@ import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { NameList, NameRow } from "#functions/platform/components/name-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
-import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { DeadlineRow } from "#schemas/law/deadline-row.ts";
 import { isUnconfirmedRow, listRowsToConfirm, selectLegalRows } from "#schemas/law/legal-register.rules.ts";
@@ -13,7 +13,7 @@ import type { LegalRegister, LegalRow, LegalRowKind } from "#schemas/law/legal-r
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { type DatedRow, DatedRows } from "./dated-rows.page.tsx";
 import { DeadlinesSection } from "./deadlines/deadlines.page.tsx";
@@ -88,15 +88,14 @@ function RowLink({ row }: { readonly row: LegalRow }) {
   return <a href={routes.registryLawRow(row.kind, row.id)}>{describeLegalRow(row, language)[0]}</a>;
 }
 
-function KindSection(props: Props & { readonly kind: LegalRowKind }) {
+function KindSection({ day, register, kind }: Props & { readonly kind: LegalRowKind }) {
   const { language } = usePageContext();
-  const { day, register, kind } = props;
   const { title, add } = lawMessages[language].kinds[kind];
   const rows = selectLegalRows(register, kind).toSorted((a, b) => (b.from ?? "").localeCompare(a.from ?? ""));
   return (
-    <section aria-labelledby={kind}>
+    <section class="card listing" aria-labelledby={kind}>
       <h2 id={kind}>{title}</h2>
-      <DatedRows id={kind} day={day} rows={rows.map((row) => toDatedRow(row, props, language))} />
+      <DatedRows day={day} rows={rows.map((row) => toDatedRow(row, register, language))} />
       <p class="action">
         <a href={routes.registryLawRow(kind, "new")}>{add}</a>
       </p>
@@ -104,25 +103,27 @@ function KindSection(props: Props & { readonly kind: LegalRowKind }) {
   );
 }
 
-function toDatedRow(row: LegalRow, { day, register }: Props, language: Language): DatedRow {
+function toDatedRow(row: LegalRow, register: LegalRegister, language: Language): DatedRow {
   const messages = lawMessages[language];
   const [title = "", ...details] = describeLegalRow(row, language);
   const period = describePeriod(row, language).join(" ");
-  const isConfirmed = !isUnconfirmedRow(row);
   return {
     title,
     href: routes.registryLawRow(row.kind, row.id),
-    lines: [
-      ...details,
+    facts: [
+      ...selectKeyDetails(row, details),
       period && messages.validity(period),
-      row.kind === "competence" ? undefined : row.note,
       nameSuccessor(row, register, language),
-      isConfirmed || isInForce(row, day) ? undefined : messages.unconfirmed,
     ],
     period: row,
-    isConfirmed,
-    mark: isConfirmed ? registryMessages[language].inForce : messages.unconfirmed,
+    tag: isUnconfirmedRow(row) ? messages.unconfirmed : undefined,
   };
+}
+
+/** A legal text is told from the others by its number, and a competence by the units that it covers. */
+function selectKeyDetails(row: LegalRow, details: readonly string[]): DatedRow["facts"] {
+  if (row.kind === "basis") return [row.number];
+  return row.kind === "competence" ? details.slice(0, 1) : details;
 }
 
 function nameSuccessor(row: LegalRow, register: LegalRegister, language: Language): string | undefined {
@@ -135,19 +136,21 @@ function SeasonExceptions({ seasons }: Pick<Props, "seasons">) {
   const { language } = usePageContext();
   const messages = lawMessages[language];
   const hasException = ({ openToCooperatives = [] }: Season) => openToCooperatives.length > 0;
-  const excepted = seasons.filter(hasException).map(({ id, name, openToCooperatives = [] }): TaskListItem => ({
-    title: name,
-    href: routes.registrySeasonCompetence(id),
-    hint: openToCooperatives.map((code) => awardTitle(code, language)).join("; "),
-    state: "done",
-    stateLabel: messages.hasException,
-  }));
+  const excepted = seasons
+    .filter(hasException)
+    .map(({ id, name, openToCooperatives = [] }) => (
+      <NameRow
+        name={name}
+        href={routes.registrySeasonCompetence(id)}
+        facts={openToCooperatives.map((code) => awardTitle(code, language))}
+      />
+    ));
   const others = seasons.filter((season) => !hasException(season));
   return (
-    <section aria-labelledby="seasons">
+    <section class="card listing" aria-labelledby="seasons">
       <h2 id="seasons">{messages.seasons}</h2>
-      <p>{messages.seasonsHint}</p>
-      {excepted.length > 0 ? <TaskList id="season" items={excepted} /> : <p>{messages.noSeason}</p>}
+      <p class="facts">{messages.seasonsHint}</p>
+      {excepted.length > 0 ? <NameList>{excepted}</NameList> : <p>{messages.noSeason}</p>}
       {others.length > 0 && (
         <Fold title={messages.addException}>
           {others.map(({ id, name }) => (

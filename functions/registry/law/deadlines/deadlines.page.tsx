@@ -7,7 +7,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import { formatShortDate, isInForce } from "#schemas/values/dates.ts";
 import { type DatedRow, DatedRows } from "../dated-rows.page.tsx";
 import { deadlineRowMessages } from "./deadlines.messages.ts";
-import { deadlinePath, describeConsequence, describeSource, listShownWaits, nameDeadline } from "./deadlines.rules.ts";
+import { deadlinePath, describeSource, listShownWaits, nameWait } from "./deadlines.rules.ts";
 
 type Props = { readonly day: LocalDate; readonly entered: readonly DeadlineRow[] };
 
@@ -16,14 +16,10 @@ export function DeadlinesSection(props: Props) {
   const reader = usePageContext();
   const messages = deadlineRowMessages[reader.language];
   return (
-    <section aria-labelledby="deadlines">
+    <section class="card listing" aria-labelledby="deadlines">
       <h2 id="deadlines">{messages.title}</h2>
-      <p>{messages.lead}</p>
-      <DatedRows
-        id="deadline"
-        day={props.day}
-        rows={listShownWaits(reader).flatMap((wait) => listRows(wait, props, reader))}
-      />
+      <p class="facts">{messages.lead}</p>
+      <DatedRows day={props.day} rows={listShownWaits(reader).flatMap((wait) => listRows(wait, props, reader))} />
     </section>
   );
 }
@@ -38,13 +34,13 @@ function listRows(wait: TimedWait, { day, entered }: Props, reader: PageContext)
     const source = describeSource(row, reader.language);
     const enteredSource = row.from === undefined ? undefined : source;
     const hasEnded = row.until !== undefined && row.until < day;
+    const details = isInForce(row, day) ? [enteredSource, coming] : [source];
     return {
-      title: nameDeadline(row, reader),
+      title: nameWait(wait, reader),
       href: hasEnded ? undefined : deadlinePath(wait),
-      lines: isInForce(row, day) ? [coming, describeConsequence(wait, reader), enteredSource] : [source],
+      facts: [messages.days(row.workingDays), ...details],
       period: row,
-      isConfirmed: !row.unconfirmed,
-      mark: row.unconfirmed ? messages.unconfirmed : messages.confirmed,
+      tag: row.unconfirmed ? messages.unconfirmed : undefined,
     };
   });
 }

@@ -59,11 +59,13 @@ it("shows which legal texts are in force and what replaced the others", async ()
   deps.setNow("2022-10-10T03:00:00.000Z");
   const { body } = await showLaw(deps, aSignedInRequest(signedInAs("admin")));
   const rows = parseHtml(String(body)).querySelectorAll("section[aria-labelledby=basis] li");
-  const rowOf = (number: string) =>
-    rows.find((row) => row.querySelector(".hint")?.textContent.startsWith(number))?.textContent;
-  expect(rowOf("466/QĐ-LMHTXVN")).toContain("Hết hiệu lực");
-  expect(rowOf("466/QĐ-LMHTXVN")).toContain("Thay bằng 429/QĐ-LMHTXVN");
-  expect(rowOf("06/2022/QH15")).toContain("Chưa có hiệu lực");
+  const rowOf = (number: string) => rows.find((row) => row.querySelector(".facts")?.textContent.startsWith(number))!;
+  expect(rowOf("429/QĐ-LMHTXVN").closest("details")).toBeNull();
+  expect(rowOf("429/QĐ-LMHTXVN").querySelector(".tag")).toBeNull();
+  expect(rowOf("466/QĐ-LMHTXVN").text).toMatch(/đến hết .* Thay bằng 429\/QĐ-LMHTXVN/u);
+  expect(rowOf("06/2022/QH15").text).toContain("Hiệu lực từ 01/01/2024");
+  for (const number of ["466/QĐ-LMHTXVN", "06/2022/QH15"])
+    expect(rowOf(number).closest("details")?.text).toMatch(/^Đã hết hoặc chưa có hiệu lực/u);
 });
 
 it("shows overlapping and impossible values at the field and keeps the input", async () => {

@@ -38,7 +38,12 @@ async function readRowsInForce(ownAlliance?: OwnAlliance) {
   const { body } = await showLaw(deps, { ...request, pageContext: { ...request.pageContext, ownAlliance } });
   return parseHtml(String(body))
     .querySelectorAll("[aria-labelledby=deadlines] > ul > li")
-    .map(({ textContent }) => textContent);
+    .map(({ structuredText }) => structuredText.replace("\n", ": "));
+}
+
+async function readRowPage(wait: string, ownAlliance?: OwnAlliance) {
+  const request = aSignedInRequest(signedInAs("admin"), { params: { kind: "deadline", row: wait } });
+  return parsePage(await editLaw(deps, { ...request, pageContext: { ...request.pageContext, ownAlliance } })).text;
 }
 
 it("marks a default as unconfirmed until the office confirms that one", async () => {
@@ -46,7 +51,7 @@ it("marks a default as unconfirmed until the office confirms that one", async ()
 
   const rows = await readRowsInForce();
   expect(rows.filter((text) => text.endsWith("Chưa xác nhận"))).toHaveLength(6);
-  expect(rows.at(-1)).toMatch(/^Bổ sung hồ sơ bị trả lại: 10 ngày làm việc.*Đã xác nhận$/u);
+  expect(rows.at(-1)).toMatch(/^Bổ sung hồ sơ bị trả lại: 10 ngày làm việc$/u);
 });
 
 it("announces a row, and shows it in force from its first day", async () => {
@@ -54,16 +59,15 @@ it("announces a row, and shows it in force from its first day", async () => {
   expect((await readRowsInForce()).at(-1)).toMatch(/: 10 ngày.*Từ 11\/10\/2022 đổi thành 15 ngày/u);
 
   deps.setNow(tomorrow);
-  expect((await readRowsInForce()).at(-1)).toMatch(/: 15 ngày.*Điều 12 Quy chế.*Đã xác nhận$/su);
+  expect((await readRowsInForce()).at(-1)).toMatch(/: 15 ngày.*Điều 12 Quy chế, từ 11\/10\/2022$/su);
 });
 
 it("says that the chairman's days also bind the desk's draft", async () => {
-  const signature = (await readRowsInForce()).find((text) => text.startsWith("Chủ tịch ký"));
-  expect(signature).toContain("Ban Tổ chức cán bộ có cùng số ngày để lập dự thảo");
+  expect(await readRowPage("decision")).toContain("Ban Tổ chức cán bộ có cùng số ngày để lập dự thảo");
 });
 
 it("says that the days of grace come on top of a correction's", async () => {
-  expect((await readRowsInForce()).at(-1)).toContain("thêm 15 ngày làm việc");
+  expect(await readRowPage("revision")).toContain("thêm 15 ngày làm việc");
 });
 
 it("does not present the entries to compare with the gazette as all that is unconfirmed", async () => {
@@ -73,11 +77,13 @@ it("does not present the entries to compare with the gazette as all that is unco
 });
 
 it("shows one province only its own stages, and no national body", async () => {
-  const rows = await readRowsInForce({ province: "Kon Tum", name: "Liên minh HTX tỉnh Kon Tum" });
+  const ownAlliance = { province: "Kon Tum", name: "Liên minh HTX tỉnh Kon Tum" };
+  const rows = await readRowsInForce(ownAlliance);
+  const pages = await Promise.all(["province-review", "cluster-vote"].map((wait) => readRowPage(wait, ownAlliance)));
 
   expect(rows).toHaveLength(4);
   expect(rows[1]).toMatch(/^Khối thi đua/u);
-  expect(rows.join()).not.toMatch(/Ban Tổ chức|cụm/iu);
+  expect([...rows, ...pages].join()).not.toMatch(/Ban Tổ chức|cụm/iu);
 });
 
 it.each([
