@@ -10,6 +10,12 @@ export const fairnessMessages = defineMessages({
     lead: "Khen thưởng có luân phiên không, phiếu bầu có theo điểm thẩm định không, ai chưa từng được chọn. Báo cáo chỉ nêu số liệu, không đưa ra nhận xét.",
     over: (award: string, from: number, to: number) =>
       from === to ? `${award}, năm ${from}` : `${award}, ${from}–${to}`,
+    findings: {
+      title: "Kết quả chính",
+      turns: ({ count, of }: Part) => `${count} trên ${of} cụm so được có khen thưởng đúng như theo lượt.`,
+      latestSessions: "Chỉ tính các phiên mới nhất.",
+      noneLeftOut: "Tỉnh nào cũng có khen thưởng hoặc có hồ sơ đang xét.",
+    },
     method: "Các số liệu được tính thế nào",
     allAwards: "Tất cả danh hiệu",
     filter: {
@@ -111,8 +117,8 @@ export const fairnessMessages = defineMessages({
       compared: (more: boolean | undefined, part: Part, percent: number) => {
         if (more === undefined) return `Chưa có hồ sơ nào được khen để so với mức trên ${percent} %.`;
         return more
-          ? `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: trên ${percent} %, như báo cáo dưới đây đã nêu.`
-          : `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: chưa trên ${percent} % như báo cáo dưới đây đã nêu.`;
+          ? `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: trên ${percent} %, mức đã công bố cho mọi danh hiệu.`
+          : `${part.count} trên ${part.of} khen thưởng là của hợp tác xã: chưa trên ${percent} %, mức đã công bố cho mọi danh hiệu.`;
       },
       source: (source: string, quoted: string) => `Nguồn của mức so sánh: ${source}: “${quoted}”.`,
       sourceAll: "Mức ấy nói về mọi danh hiệu cộng lại; xem với lựa chọn “Tất cả danh hiệu”.",
@@ -158,6 +164,12 @@ export const fairnessMessages = defineMessages({
     title: "Fairness report",
     lead: "Shows whether awards rotate, whether votes follow the appraised scores, and which provinces were never chosen. The report gives figures only; interpretation is up to the reader.",
     over: (award, from, to) => (from === to ? `${award}, ${from}` : `${award}, ${from}–${to}`),
+    findings: {
+      title: "Main findings",
+      turns: ({ count, of }) => `Awards went strictly in turn in ${count} of ${withCount(of, "comparable cluster")}.`,
+      latestSessions: "Only the latest sessions are counted.",
+      noneLeftOut: "Every province has an award or an open dossier.",
+    },
     method: "How the figures are worked out",
     allAwards: "All awards",
     filter: { label: "Choose years and award", from: "From year", to: "To year", award: "Award" },
@@ -257,8 +269,8 @@ export const fairnessMessages = defineMessages({
         if (more === undefined)
           return `No dossier was honoured yet that could be compared with the share of over ${percent}%.`;
         return more
-          ? `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: over ${percent}%, as the report below says.`
-          : `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: not over ${percent}% as the report below says.`;
+          ? `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: over ${percent}%, the published share for all awards.`
+          : `${part.count} of ${withCount(part.of, "award")} ${agreeWith(part.count, "is", "are")} of cooperatives: not over ${percent}%, the published share for all awards.`;
       },
       source: (source, quoted) => `Where the share comes from: ${source}: “${quoted}”.`,
       sourceAll: "That figure covers all awards together; choose “All awards” to compare.",

@@ -1,10 +1,10 @@
 import { Bar } from "#functions/platform/components/bar.tsx";
-import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { NameList, NameRow } from "#functions/platform/components/name-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { getAward, nationalAwards } from "#schemas/catalogue/awards.ts";
@@ -16,7 +16,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import type { FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
-import { shareFindings } from "./findings.rules.ts";
+import { listMainFindings, shareSources } from "./findings.rules.ts";
 import { fairnessPeriodQuery } from "./period.rules.ts";
 import { SelfScoresSection } from "./report-own-scores.page.tsx";
 import { ProvincesSection, RotationSection } from "./report-provinces.page.tsx";
@@ -46,20 +46,20 @@ export function FairnessReportPage({ report, years }: Props) {
       <PageHead
         title={messages.title}
         caption={messages.over(awardLabel, from, to)}
-        lead={messages.lead}
         actions={[
           { href: `${routes.fairnessSheet()}?${fairnessPeriodQuery(period)}`, text: messages.download },
           { href: routes.resultsReport(), text: messages.other },
         ]}
       />
+      {!isEmpty && <FindingsCard report={report} />}
       <PeriodFilter report={report} years={years} />
       {isEmpty && (
         <Notice kind="info" title={messages.nothing.title}>
           <p>{messages.nothing.next}</p>
         </Notice>
       )}
-      <p>{messages.basis(nominated, report.awards, formatShortDate(asOf))}</p>
-      {withoutProvince > 0 && <p>{messages.withoutProvince(withoutProvince)}</p>}
+      <p class="facts">{messages.basis(nominated, report.awards, formatShortDate(asOf))}</p>
+      {withoutProvince > 0 && <p class="facts">{messages.withoutProvince(withoutProvince)}</p>}
       {!isEmpty && (
         <>
           <RotationSection report={report} />
@@ -69,14 +69,31 @@ export function FairnessReportPage({ report, years }: Props) {
           <ProvincesSection report={report} />
         </>
       )}
-      <PublishedFiguresSection years={report.years} />
+      <PublishedFiguresFold years={report.years} />
       {!isEmpty && <Method />}
     </Layout>
   );
 }
 
+/** Answers each of the report's questions briefly, and links to the figures behind the answer. */
+function FindingsCard({ report }: Pick<Props, "report">) {
+  const { language } = usePageContext();
+  const messages = fairnessMessages[language];
+  const findings = listMainFindings(report, language);
+  return (
+    <section class="card listing findings" aria-labelledby="findings">
+      <h2 id="findings">{messages.findings.title}</h2>
+      <NameList>
+        {findings.map(({ section, text }) => (
+          <NameRow name={messages[section].title} href={`#${section}`} facts={[text]} />
+        ))}
+      </NameList>
+    </section>
+  );
+}
+
 function Method() {
-  const { method, rotation, votes, shares, provinces } = fairnessMessages[usePageContext().language];
+  const { lead, method, rotation, votes, shares, provinces } = fairnessMessages[usePageContext().language];
   const { restYears, minRotationYears, firstTimeYears } = fairnessRules;
   const explanations = [
     [rotation.title, rotation.how(restYears, minRotationYears)],
@@ -86,6 +103,7 @@ function Method() {
   ];
   return (
     <Fold title={method}>
+      <p>{lead}</p>
       {explanations.map(([title, ...sentences]) => (
         <p>
           <strong>{title}.</strong> {sentences.join(" ")}
@@ -122,14 +140,13 @@ function PeriodFilter({ report: { period }, years }: Props) {
 type PublishedFiguresProps = { readonly years: readonly number[] };
 
 /** Renders the award figures that contemporary reports published for these years, if any are known. */
-function PublishedFiguresSection({ years }: PublishedFiguresProps) {
+function PublishedFiguresFold({ years }: PublishedFiguresProps) {
   const { language } = usePageContext();
   const { all, granted: messages } = fairnessMessages[language];
   const figures = publishedAwardCounts.filter(({ year }) => years.includes(year));
   if (figures.length === 0) return null;
   return (
-    <section aria-labelledby="granted">
-      <h2 id="granted">{messages.title}</h2>
+    <Fold title={messages.title}>
       {figures.map(({ source, granted }) => {
         const collectives = sum(granted.map((entry) => entry.collectives));
         const individuals = sum(granted.map((entry) => entry.individuals));
@@ -157,7 +174,7 @@ function PublishedFiguresSection({ years }: PublishedFiguresProps) {
           </>
         );
       })}
-    </section>
+    </Fold>
   );
 }
 
@@ -169,7 +186,7 @@ function SharesSection({ report }: SharesSectionProps) {
   const { partOf, percent: inPercent, unknown, shares: messages } = fairnessMessages[language];
   if (report.nominated === 0) return null;
 
-  const findings = shareFindings(report.shares, report.period.award === undefined, language);
+  const sources = shareSources(report.period.award === undefined, language);
   return (
     <section aria-labelledby="shares">
       <h2 id="shares">{messages.title}</h2>
@@ -199,7 +216,7 @@ function SharesSection({ report }: SharesSectionProps) {
         }))}
       />
       <p class="hint omitted">{messages.mark(cooperativeShare.percent)}</p>
-      <BulletList items={findings} />
+      <p class="facts">{sources.join(" ")}</p>
     </section>
   );
 }

@@ -1,6 +1,7 @@
 import { Bar, type BarTone } from "#functions/platform/components/bar.tsx";
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { ClusterRotation, FairnessReport } from "./fairness-report.rules.ts";
 import { fairnessMessages } from "./fairness.messages.ts";
@@ -20,59 +21,62 @@ export function ProvincesSection({ report }: Props) {
   );
 
   return (
-    <section aria-labelledby="provinces">
+    <section class="card listing" aria-labelledby="provinces">
       <h2 id="provinces">{messages.title}</h2>
+      <ProvinceFold title={messages.neverChosen(neverChosen.length)} provinces={neverChosen} maxCount={most} />
       {absentNames.length > 0 && (
-        <p>
-          <strong>{messages.neverNominated(absentNames.length)}:</strong> {absentNames.join(", ")}.
-        </p>
+        <Fold title={messages.neverNominated(absentNames.length)}>
+          <p>{absentNames.join(", ")}.</p>
+        </Fold>
       )}
-      <ProvinceTable caption={messages.neverChosen(neverChosen.length)} provinces={neverChosen} maxCount={most} />
-      <ProvinceTable caption={messages.others} provinces={others} maxCount={most} />
-      {neverChosen.length + others.length > 0 && <p class="hint omitted">{messages.key}</p>}
+      <ProvinceFold title={messages.others} provinces={others} maxCount={most} />
     </section>
   );
 }
 
-type ProvinceTableProps = {
-  readonly caption: string;
+type ProvinceFoldProps = {
+  readonly title: string;
   readonly provinces: readonly ProvinceResult[];
   /** The count that corresponds to a full-length bar. */
   readonly maxCount: number;
 };
 
-function ProvinceTable({ caption, provinces, maxCount }: ProvinceTableProps) {
+function ProvinceFold({ title, provinces, maxCount }: ProvinceFoldProps) {
   const { language } = usePageContext();
   const { province, provinces: messages } = fairnessMessages[language];
   if (provinces.length === 0) return null;
 
-  const bar = (tone: BarTone, count: number, title: string) => (
-    <Bar parts={[[tone, count]]} whole={maxCount} label={`${title}: ${count}`} />
+  const bar = (tone: BarTone, count: number, label: string) => (
+    <Bar parts={[[tone, count]]} whole={maxCount} label={`${label}: ${count}`} />
   );
   return (
-    <DataTable
-      kind="figures"
-      caption={caption}
-      columns={[
-        { key: "province", title: province },
-        { key: "nominated", title: messages.nominated, numeric: true },
-        { key: "ended", title: messages.ended, numeric: true },
-        { key: "won", title: messages.won, numeric: true },
-        { key: "chart", title: messages.chart, onPhone: "omitted" },
-      ]}
-      rows={provinces.map((line) => ({
-        province: <ProvinceName line={line} />,
-        nominated: line.nominated,
-        ended: line.ended,
-        won: line.won,
-        chart: (
-          <div class="bars">
-            {bar("gold", line.nominated, messages.nominated)}
-            {bar("agree", line.won, messages.won)}
-          </div>
-        ),
-      }))}
-    />
+    <Fold title={title}>
+      <DataTable
+        kind="figures"
+        caption={title}
+        captionHidden
+        columns={[
+          { key: "province", title: province },
+          { key: "nominated", title: messages.nominated, numeric: true },
+          { key: "ended", title: messages.ended, numeric: true },
+          { key: "won", title: messages.won, numeric: true },
+          { key: "chart", title: messages.chart, onPhone: "omitted" },
+        ]}
+        rows={provinces.map((line) => ({
+          province: <ProvinceName line={line} />,
+          nominated: line.nominated,
+          ended: line.ended,
+          won: line.won,
+          chart: (
+            <div class="bars">
+              {bar("gold", line.nominated, messages.nominated)}
+              {bar("agree", line.won, messages.won)}
+            </div>
+          ),
+        }))}
+      />
+      <p class="hint omitted">{messages.key}</p>
+    </Fold>
   );
 }
 

@@ -72,6 +72,23 @@ describe("a five-year report", () => {
     expect(text).toContain("1 khen thưởng thuộc đơn vị không gắn với tỉnh nào");
   });
 
+  it("gives its findings before the filter, each with a link to its figures", async () => {
+    const { text, links, html } = await renderReport();
+    expect(text).toMatch(
+      /Kết quả chính.*4 trên 5 khen.*0 trên 1 cụm.*Trong 6 cặp.*2 trên 2 khen.* 1 tỉnh có.*56 tỉnh.*Từ năm/u,
+    );
+
+    const anchors = links.map(({ href }) => href).filter((href) => href.startsWith("#"));
+    expect(anchors).toHaveLength(4);
+    for (const anchor of anchors) expect(html).toContain(`id="${anchor.slice(1)}"`);
+  });
+
+  it.each(["Yên Bái", ">793<"])("keeps %s in a fold", async (detail) => {
+    const { html } = await renderReport();
+    expect(html).toContain(detail);
+    expect(html.replaceAll(/<details.*?<\/details>/gsu, "")).not.toContain(detail);
+  });
+
   it("omits a section without figures, and folds the method", async () => {
     const { html } = await renderReport();
     expect(html).not.toContain('class="empty"');
