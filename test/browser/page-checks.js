@@ -71,9 +71,9 @@ globalThis.layoutProblems = () => {
 const listVisible = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
 const quote = (elements) => elements.map(({ textContent }) => `“${textContent.trim().slice(0, 30)}”`).join(", ");
 
-/** Reports a header or a demonstration's bar that takes more than one row. */
+/** Reports a header or a demonstration's bar whose links take more than one row. */
 globalThis.headerProblems = () =>
-  listVisible("body > header, .tour-bar")
+  listVisible("body > header, .tour-bar > .bar:not(.tour-note)")
     .filter(({ offsetHeight }) => offsetHeight > 64)
     .map(({ offsetHeight }) => `the header is ${offsetHeight} px high`);
 

@@ -1,3 +1,4 @@
+import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
 import { amendmentMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
@@ -5,6 +6,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Icon } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { getAward } from "#schemas/catalogue/awards.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { isMiniatureFaithful } from "../archive/legal-status.rules.ts";
@@ -86,6 +88,7 @@ function DecisionCard(props: Props) {
           {facts && (
             <>
               <h2 lang="vi">{facts.subject}</h2>
+              <TranslatedAward paper={props.paper} />
               <AmendedDecisionLink facts={facts} />
               <VerifiedAwardees {...props} facts={facts} />
               <ExternalSigningNote facts={facts} />
@@ -96,6 +99,13 @@ function DecisionCard(props: Props) {
       )}
     </div>
   );
+}
+
+/** The signed subject names the award only in Vietnamese. An amendment grants none, and says what it amends instead. */
+function TranslatedAward({ paper }: Pick<Props, "paper">) {
+  const { language } = usePageContext();
+  if (language === "vi" || !paper || paper.record.amends) return null;
+  return <p>{`${dossierMessages[language].award}: ${getAward(paper.record.award).name[language]}`}</p>;
 }
 
 function AmendedDecisionLink({ facts: { amends } }: FactsProps) {

@@ -125,7 +125,7 @@ export const deskMessages = defineMessages({
     },
   },
   en: {
-    title: "Open nominations",
+    title: "Open dossiers",
     pipeline: {
       label: "Nominations by stage",
       overdue: (count: number) => `${count} overdue`,
@@ -164,7 +164,7 @@ export const deskMessages = defineMessages({
     fileName: (day) => `open-nominations-${day}`,
     asOf: (at) => `As of ${at}.`,
     truncated: (limit) => `These are the first ${withCount(limit, "nomination")}. Narrow the list to see others.`,
-    none: "There are no open nominations.",
+    none: "There are no open dossiers.",
     noMatches: "No nominations match the filter.",
     filter: {
       label: "Filter nominations",

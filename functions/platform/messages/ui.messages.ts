@@ -112,7 +112,7 @@ export const uiMessages = defineMessages({
       province: "The province’s seasons",
       awards: "Register of awards",
       campaigns: "Registrations",
-      desk: "Appraisal desk",
+      desk: "Open dossiers",
       sessions: "Voting sessions",
       decisions: "Decisions",
       sign: "To sign",

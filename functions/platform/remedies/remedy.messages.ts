@@ -41,7 +41,7 @@ export const remedyMessages = defineMessages({
   },
   en: {
     toDossier: "Back to the dossier",
-    toBoard: "Back to the board",
+    toBoard: "Back to “Open dossiers”",
     seeProposals: "See the open proposals",
     outcomes: {
       appointed: ["The role was recorded", "The person is told by email, and can sign in at once."],

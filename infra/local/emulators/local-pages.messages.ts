@@ -134,7 +134,7 @@ const en: typeof vi = {
       ],
       [
         "administrator",
-        "“Appraisal desk” shows each dossier’s holder, who must act next, and why it waits. Move the clock ahead by a day, and the first ones are overdue.",
+        "“Open dossiers” shows each dossier’s holder, who must act next, and why it waits. Move the clock ahead by a day, and the first ones are overdue.",
       ],
     ]),
     openVote: "Open a council vote as the desk",

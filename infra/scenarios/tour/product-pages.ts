@@ -58,7 +58,9 @@ export function addTourToPage(
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
   const locale = { language: readPageLanguage(html), path: request.url ?? "/" };
   const isOwnTurn = radio !== undefined && html.includes(radio);
-  const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step, isOwnTurn);
+  const isOwnDraft = step === "submit" && pathOf(request).startsWith(`/nominations/${run?.nominationId}`);
+  const stepPage = { showsOwnDossier: isOwnTurn || isOwnDraft, hasTicked: isOwnTurn };
+  const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step, stepPage);
   const isSubmitting = step === "submit" && pathOf(request) === `/nominations/${run?.nominationId}/submit`;
   const body = (radio === undefined ? html : html.replace(radio, `${radio} checked`))
     .replace("<body>", isOwnTurn || isSubmitting ? '<body class="tour-turn">' : "<body>")

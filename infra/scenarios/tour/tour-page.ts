@@ -15,7 +15,7 @@ import type { UnfinishedDemo } from "../demo/scenarios.ts";
 import { actors, type Progress, type StepName, stepNames } from "./progress.ts";
 import type { StepMail } from "./step-mail.ts";
 import { preparationPath, tourPath, type TourRun } from "./tour-run.ts";
-import { tourMessages } from "./tour.messages.ts";
+import { englishSummaries, tourMessages } from "./tour.messages.ts";
 
 /* The markup uses the classes of the product's stylesheet, and a few of tour-style.ts. */
 
@@ -167,12 +167,14 @@ export function renderDraftHint(language: Language, run: TourRun, next: "upload"
   return markup`<p class="tour-hint">${before} <a ${target}>${link}</a>${after}</p>`;
 }
 
+type StepPage = { readonly showsOwnDossier: boolean; readonly hasTicked: boolean };
+
 /** The slim bar above every product page of the demonstration. `run` is undefined outside the tour. */
 export function renderTourBar(
   { language, path }: Locale,
   run: TourRun | undefined,
   step: StepName | undefined,
-  hasTicked: boolean,
+  page: StepPage,
 ): Markup {
   // The chairman ends on the product's page of the signed decision, not on the tour's.
   const isAtEnd = run?.mode === "on" && (step === undefined || step === "decision");
@@ -185,5 +187,11 @@ export function renderTourBar(
 ${renderToolLinks(language)}
 ${step && renderAction("play", messages.play, "plain", step)}${run && renderAction("leave", messages.leave, "plain")}</div>
 ${renderLanguageSwitch(language, path)}<a href="#tools">${messages.otherActions}</a>
-</div>${hasTicked && markup`<div class="bar tour-ticked">${messages.ticked}</div>`}</aside>`;
+</div>${step && renderStepNote(language, step, page)}</aside>`;
+}
+
+function renderStepNote(language: Language, step: StepName, { showsOwnDossier, hasTicked }: StepPage): Markup {
+  const { steps, ticked } = tourMessages[language];
+  const summary = language === "en" && showsOwnDossier && englishSummaries[step];
+  return markup`<div class="bar tour-note"><strong>${steps[step].role}.</strong> ${summary} ${hasTicked && markup`<span>${ticked}</span>`}</div>`;
 }

@@ -26,10 +26,11 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 .tour-bar, .tour-hint { --focus: var(--gold-light); background: #2a211d; color: var(--on-deep); font-size: var(--text-sm); }
 .tour-bar .bar, #tools { display: flex; column-gap: 1rem; align-items: center; line-height: 1.2; overflow-wrap: normal; }
 .tour-bar :is(a, .plain) { display: flex; align-items: center; min-block-size: var(--target); text-decoration: none; }
-.tour-bar .bar > :first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600;
+.tour-bar .bar > a:first-child { flex: 1 1 5rem; max-inline-size: max-content; margin-inline-end: auto; font-weight: 600;
   text-wrap: balance; }
 .tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
-.tour-bar .tour-ticked { padding-block: 0 0.5rem; color: var(--gold-light); }
+.tour-bar .tour-note { display: block; padding-block: 0 0.5rem; font-size: var(--text-xs); line-height: 1.35; }
+.tour-note span { color: var(--gold-light); }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
 .card > .tour-hint { margin-block-start: var(--step); }
 .need > p.tour-hint:first-child { margin-block-end: 0.75rem; }
@@ -51,6 +52,7 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
 @media (min-width: 60rem) {
   main > .ceremony.opening { grid-template-columns: minmax(0, 1fr) 19rem; padding-block: 1.4rem 4rem; }
   .tour > iframe { block-size: 2.8rem; }
+  .tour-note span { display: block; }
   .opening h1 { max-inline-size: 44rem; }
   .opening .miniature { display: block; margin-inline-end: 1rem; rotate: 2deg; }
   .card > .turn { grid-template-columns: minmax(0, 5fr) minmax(0, 6fr); }

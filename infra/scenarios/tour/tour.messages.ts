@@ -1,10 +1,11 @@
 import type { Language } from "#schemas/primitives.ts";
 import { withCount } from "#schemas/values/plural.ts";
+import type { StepName } from "./progress.ts";
 
 const vi = {
   title: "Từ hồ sơ của hợp tác xã đến quyết định có dấu",
   caption: "Tham quan · sáu bước, 18 lần bấm",
-  lead: "Theo một đề nghị khen thưởng, và đóng vai từng người trên đường đi của nó.",
+  lead: "Suy Tôn là nơi hợp tác xã đề nghị khen thưởng, và Liên minh Hợp tác xã Việt Nam xét, quyết định. Hãy theo một đề nghị, và đóng vai từng người.",
   stepOf: (number: number) => `Bước ${number} trên 6`,
   youAre: (name: string) => `Ông/bà là ${name}`,
   states: { done: "Đã xong", yours: "Đến lượt ông/bà", todo: "Chưa tới" },
@@ -127,7 +128,7 @@ const ballotSummary =
 const en: typeof vi = {
   title: "From a cooperative’s dossier to a sealed decision",
   caption: "Guided tour · six steps, 18 clicks",
-  lead: "Follow one nomination, and play everyone on its way.",
+  lead: "Suy Tôn is where Vietnam’s cooperatives apply for awards, and their Alliance decides on them. Follow one nomination, and play everyone on its way.",
   stepOf: (number) => `Step ${number} of 6`,
   youAre: (name) => `You are ${name}`,
   states: { done: "Done", yours: "Your turn", todo: "Upcoming" },
@@ -162,7 +163,7 @@ const en: typeof vi = {
     appraisal: {
       title: "Appraisal desk",
       act: "Appraises",
-      role: "Appraisal desk of the Vietnam Cooperative Alliance",
+      role: "Officer at the appraisal desk of the Vietnam Cooperative Alliance",
       task: "Check the cluster’s result and the cross-checked scores, and pass the dossier to the council.",
       subject: "A dossier awaits your appraisal",
       summary: "The cluster has chosen HTX vận tải Diên Hồng.",
@@ -245,3 +246,17 @@ const en: typeof vi = {
 };
 
 export const tourMessages: Readonly<Record<Language, typeof vi>> = { vi, en };
+
+const merit = "kept all its routes to remote communes, and gave 64 members steady work";
+
+/** What each step's page shows only in Vietnamese: the sample dossier's merit and papers, and the draft decision. */
+export const englishSummaries: Readonly<Record<StepName, string>> = {
+  submit: `The dossier says that your transport cooperative ${merit}.`,
+  "province-review": `The dossier says that this transport cooperative ${merit}.`,
+  "cluster-vote": `The nominee “${merit}”.`,
+  appraisal:
+    "Gia Lai’s letter proposes this cooperative, which kept its remote routes and gave 64 members steady work.",
+  "council-vote": `The nominee “${merit}”.`,
+  decision:
+    "The draft awards the Emulation Flag and its prize money to the Diên Hồng transport cooperative of Gia Lai.",
+};

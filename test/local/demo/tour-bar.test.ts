@@ -24,14 +24,19 @@ it.each([
 it.each([
   ["n-own", true],
   ["n-other", false],
-])("says whether it has ticked the ballot of %s", (nominationId, isTicked) => {
-  const request = { method: "GET", url: "/ballot/token" } as IncomingMessage;
-  const body = `<html lang="en"><body><header class="site"></header><input type="radio" name="choice-${nominationId}" value="agree"></body></html>`;
-  const page = { status: 200, headers: { "content-type": "text/html" }, body };
-  const run = { mode: "on", nominationId: "n-own" } as TourRun;
+])(
+  "names the role on the ballot of %s, and ticks and sums up only the tour's own dossier",
+  (nominationId, isTicked) => {
+    const request = { method: "GET", url: "/ballot/token" } as IncomingMessage;
+    const body = `<html lang="en"><body><header class="site"></header><input type="radio" name="choice-${nominationId}" value="agree"></body></html>`;
+    const page = { status: 200, headers: { "content-type": "text/html" }, body };
+    const run = { mode: "on", nominationId: "n-own" } as TourRun;
 
-  const shown = parse(String(addTourToPage(request, page, run, "cluster-vote", (_request, html) => html).body));
+    const shown = parse(String(addTourToPage(request, page, run, "cluster-vote", (_request, html) => html).body));
 
-  expect(shown.querySelector("[type=radio]")?.hasAttribute("checked")).toBe(isTicked);
-  expect(shown.querySelector(".tour-bar")?.text.includes("The tour has ticked")).toBe(isTicked);
-});
+    expect(shown.querySelector("[type=radio]")?.hasAttribute("checked")).toBe(isTicked);
+    expect(shown.querySelector(".tour-bar")?.text.includes("The tour has ticked")).toBe(isTicked);
+    expect(shown.querySelector(".tour-bar")?.text.includes("64 members")).toBe(isTicked);
+    expect(shown.querySelector(".tour-bar")?.text).toContain("Voter for Kon Tum");
+  },
+);
