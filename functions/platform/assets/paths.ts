@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.a870f011d8f0.css",
+  stylesheet: "/assets/stylesheet.cc6ef0a59b72.css",
   wordText: "/assets/word-text.751484657810.css",
   upload: "/assets/upload.b34551e745e7.js",
   compare: "/assets/compare.87722795690f.js",
