@@ -23,7 +23,7 @@ afterEach(() => deps.close());
 const task = "Cử thêm người để xác nhận";
 const entryId = anId("e", 1);
 const newcomer = { name: "A Mới", email: "moi@kontum.example" };
-const openHome = async (who: string) => parsePage(await showHome(deps, aSignedInRequest(await forms.viewer(who)))).html;
+const openHome = async (who: string) => parsePage(await showHome(deps, aSignedInRequest(await forms.viewer(who))));
 
 async function enterAwardAndSweep() {
   const entered = { by: (await forms.viewer("lan")).person, at: deps.clock.now() };
@@ -58,17 +58,17 @@ it("warns before a new address leaves a reviewer without a second person", async
 it("asks the administrator to appoint someone, who then gets the confirmation", async () => {
   await forms.correct("admin", "lan", { email: "khac@kontum.example" });
   await enterAwardAndSweep();
-  expect(await openHome("admin")).toContain(`${task}: Y Thúy`);
-  expect(await openHome("admin")).toContain("/lm-kon-tum/people?role=reviewer");
+  expect((await openHome("admin")).headings).toContain(`${task}: Y Thúy`);
+  expect((await openHome("admin")).html).toContain("/lm-kon-tum/people?role=reviewer");
   expect(deps.mails.filter(({ text }) => text.includes(task)).map(({ to }) => to.personId)).toEqual(["admin"]);
 
   await forms.appoint("admin", "reviewer", newcomer, "lm-kon-tum");
-  expect(await openHome("admin")).not.toContain(task);
-  expect(await openHome((await deps.registry.findPersonByEmail(newcomer.email))!.id)).toContain(entryId);
+  expect((await openHome("admin")).html).not.toContain(task);
+  expect((await openHome((await deps.registry.findPersonByEmail(newcomer.email))!.id)).html).toContain(entryId);
 });
 
 it("asks for no appointment while the administrator may confirm", async () => {
   await enterAwardAndSweep();
-  expect(await openHome("admin")).toContain(entryId);
-  expect(await openHome("admin")).not.toContain(task);
+  expect((await openHome("admin")).html).toContain(entryId);
+  expect((await openHome("admin")).html).not.toContain(task);
 });
