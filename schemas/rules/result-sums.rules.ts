@@ -93,7 +93,9 @@ export function stageSumDelta(
   // A holder may return a dossier while it is still blocked.
   const stillHeldDays = countHeldDays(nomination, openedAt, answeredAt);
   const heldDays = (wait?.extensions ?? []).reduce((days, one) => days + (one.heldDays ?? 0), stillHeldDays);
-  const isLate = answeredAt > (stillHeldDays > 0 ? dueAfterWorkingDays(due, stillHeldDays) : due);
+  const dueAfterHold = stillHeldDays > 0 ? dueAfterWorkingDays(due, stillHeldDays) : due;
+  // A vote must only be opened by its deadline, so its result may come later.
+  const isLate = kind !== "vote" && answeredAt > dueAfterHold;
 
   const missingSlots = outcome === "returned" ? answer.reasons.map(({ slot = "text" }) => slot) : [];
   return StageSum.parse({
@@ -102,7 +104,7 @@ export function stageSumDelta(
     stage: kind === "revision" ? "revision" : stage,
     [outcome]: 1,
     days: Math.max(0, workingDaysBetween(openedAt, answeredAt) - heldDays),
-    // The workflow extends overdue stages, so any escalation also means late.
+    // A missed deadline counts even if it was moved afterwards.
     late: Number(escalations > 0 || isLate),
     ...Object.fromEntries(missingSlots.map((slot) => [slot, 1])),
   });
