@@ -71,6 +71,7 @@ export function listAnswers(control: Control, filling: Filling): string[] {
     [/^date$/, () => (isOn(/^\/sessions/) ? [day(4), day(8), day(20)] : [day(0), day(-1)])],
     [/(^from|From|^opens|Date)$/, () => [day(0), day(1), day(3), ...mentionedDays]],
     [/(until|closes)$/i, () => [day(chooser.integer(name, 2, 40)), day(0), ...mentionedDays]],
+    [/^councilMeets$/, () => [day(chooser.integer(name, 2, 40)), day(0)]],
     [/time$/i, () => ["17:00", "09:00"]],
     [/^year$/, () => [String(world.year), String(world.year + 1), String(world.year - 1)]],
     [/^number$/, () => [number(1, 900), `${number(1, 900)}/QĐ-UBND`]],

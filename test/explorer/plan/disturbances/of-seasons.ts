@@ -33,6 +33,21 @@ export const ofSeasons: Disturbances = {
       return findSeason(aim) && [chooser.chance("desk", 0.3) ? byDesk : send(organiser, editPath(aim), fields)];
     },
   ],
+  "enter, move and clear the council's day": [
+    4,
+    (aim) => {
+      const { chooser, nomination, day } = aim;
+      const stagesLeft = nomination?.route.slice(nomination.current) ?? [];
+      if (!stagesLeft.some(({ name }) => name === "council-vote")) return false;
+
+      const days = [day(chooser.integer("entered", 30, 60)), day(chooser.integer("moved", 0, 60)), [""]];
+      // Half of the time the day stays, so that later episodes meet it.
+      return (chooser.chance("stays", 0.5) ? days.slice(0, -1) : days).flatMap((councilMeets) => [
+        send(desk, editPath(aim), { councilMeets, reason }),
+        { move: "wait", hours: 2 } as const,
+      ]);
+    },
+  ],
   "change a season's flags": [
     1,
     (aim) =>
