@@ -98,10 +98,7 @@ export function DrawnSubmissionPage(props: DrawnProps) {
       <Summary {...props} />
       {!isSpoiledWithoutConcerns && <ListedConcerns nominees={props.concerns} />}
       <LegalWarnings {...props} />
-      <UnconfirmedTextsNotice
-        texts={props.unconfirmedTexts}
-        redraw={{ href: redrawUrl(props), text: messages.redraw }}
-      />
+      <UnconfirmedTextsNotice texts={props.unconfirmedTexts} redrawUrl={redrawUrl(props)} />
       <UnsignedMinutes {...props} />
       <RepeatedNames {...props} />
       <TakenDossiers {...props} />

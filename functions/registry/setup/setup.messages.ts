@@ -97,7 +97,7 @@ export const setupMessages = defineMessages({
       `${done} of ${withCount(all, "task")} ${agreeWith(done, "is", "are")} done. Work from top to bottom; each line updates automatically once it is recorded. This list disappears when everything is done.`,
     secondAdministrator: "Two administrators are recommended: add one, so that work goes on if you are away or leave",
     secondOfficer:
-      "Recording a cluster’s conference takes a second officer: the leading province’s voter records it, and somebody else at the desk, or an administrator, confirms it. At present only you can confirm, so let another person record it.",
+      "Recording a cluster’s meeting takes a second officer: the leading province’s voter records it, and somebody else at the desk, or an administrator, confirms it. At present only you can confirm, so let another person record it.",
     staffSheet: "Enter the provinces’ staff, the council and the clusters from one spreadsheet",
     deadlines: "Check each stage’s deadline, and confirm it or enter your office’s own",
     oneProvince: "Serving only one province? Choose it to get its steps",
@@ -125,7 +125,7 @@ export const setupMessages = defineMessages({
       },
       "second-person": {
         title: "A second person to confirm",
-        hint: "Someone other than their author must confirm a commendation and the result of a bloc’s conference. Appoint another reviewer, with their own mailbox.",
+        hint: "Someone other than their author must confirm a commendation and the result of a bloc’s meeting. Appoint another reviewer, with their own mailbox.",
       },
       list: {
         title: "The list of cooperatives",

@@ -260,6 +260,15 @@ describe("a national season", () => {
       }
   });
 
+  it("links only the report of the year in which its awards were signed", async () => {
+    const nomination = await deps.nominate();
+    deps.setNow(afterIntake);
+    await award(nomination);
+
+    const links = listLinks(await open(adHoc, signedInAs("desk")));
+    expect([...new Set(links.filter((href) => href.startsWith("/reports/")))]).toEqual(["/reports/results?year=2023"]);
+  });
+
   it("is kept by the lists that it links", async () => {
     await deps.draft([await deps.nominate()]);
     await deps.sessions.save(aSession({}));

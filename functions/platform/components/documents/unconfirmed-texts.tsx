@@ -8,16 +8,16 @@ import { usePageContext } from "../use-page-context.ts";
 type Props = {
   readonly texts: readonly LegalRowOf<"basis">[];
   /** Set for a paper whose file is already drawn, and which a later confirmation therefore does not change. */
-  readonly redraw?: { readonly href: string; readonly text: string };
+  readonly redrawUrl?: string;
 };
 
-export function UnconfirmedTextsNotice({ texts, redraw }: Props) {
-  const { language, ownAlliance } = usePageContext();
+export function UnconfirmedTextsNotice({ texts, redrawUrl }: Props) {
+  const { language, ownAlliance, viewer } = usePageContext();
   const messages = unconfirmedTextMessages[language];
   if (texts.length === 0) return null;
   return (
     <Notice kind="warning" title={messages.texts}>
-      <p>{redraw ? messages.drawnLead : messages.textsLead}</p>
+      <p>{redrawUrl === undefined ? messages.textsLead : messages.drawnLead}</p>
       <ul lang="vi">
         {texts.map(({ id, kind, number, title }) => (
           <li>
@@ -28,10 +28,10 @@ export function UnconfirmedTextsNotice({ texts, redraw }: Props) {
           </li>
         ))}
       </ul>
-      <p>{ownAlliance ? messages.provinceConfirmers : messages.confirmers}</p>
-      {redraw && (
-        <a class="action" href={redraw.href}>
-          {redraw.text}
+      {!findDeskSeat(viewer) && <p>{ownAlliance ? messages.provinceConfirmers : messages.confirmers}</p>}
+      {redrawUrl !== undefined && (
+        <a class="action" href={redrawUrl}>
+          {messages.redraw}
         </a>
       )}
     </Notice>

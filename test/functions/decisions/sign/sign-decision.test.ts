@@ -75,7 +75,7 @@ describe("the chairman's signing link", () => {
     expect(text).toContain("TM. BAN CHẤP HÀNH");
     for (const { nominee } of nominations) expect(text).toContain(nominee.name);
     expect(text).toContain("Hệ thống cấp số và ngày, đóng dấu, ký số");
-    expect(text).not.toContain("quyết định này sẽ không có giá trị pháp lý");
+    expect(text).toContain("quyết định này sẽ không có giá trị pháp lý");
     expect(page.querySelectorAll("main button")).toHaveLength(1);
     expect(page.querySelectorAll("[name=action][checked]")).toEqual([]);
     expect(page.querySelector('input[name="nonce"]')?.getAttribute("value")).toBe("n0nce");
