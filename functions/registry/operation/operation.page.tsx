@@ -26,14 +26,13 @@ export function OperationPage({ isExternal, certificateExpiresAt }: Props) {
           <p>{messages[`${seal}Next`]}</p>
         </Notice>
         <CertificateRenewalNotice expiresAt={certificateExpiresAt} />
-        {!isExternal && <p>{messages.numbering}</p>}
         {mock && (
+          <SetupCommands selfHosted="SEAL_DIR=/duong-dan/thu-muc" cloud="npm run deploy -- … -c sealMode=configured" />
+        )}
+        {!isExternal && (
           <>
-            <SetupCommands
-              selfHosted="SEAL_DIR=/duong-dan/thu-muc"
-              cloud="npm run deploy -- … -c sealMode=configured"
-            />
-            <p>{messages.orOffice}</p>
+            <p>{messages.numbering}</p>
+            {mock && <p>{messages.orOffice}</p>}
             <SetupCommands selfHosted="SEAL_MODE=external" cloud="npm run deploy -- … -c sealMode=external" />
           </>
         )}

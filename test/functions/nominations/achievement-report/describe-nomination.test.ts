@@ -197,6 +197,15 @@ describe("the report of a cooperative, one part per page", () => {
     expect((await read()).achievements).toContain("Lợi nhuận: 1.200 triệu đồng");
   });
 
+  it("does not take a yearly income for a monthly one", async () => {
+    const { ask, read } = await officerRoutes();
+    const page = await ask("details", { form: { part: "figures", revenue: "2 tỷ một năm", income: "60 triệu/năm" } });
+
+    expect([page.status, page.alerts.join()]).toEqual([422, expect.stringContaining("số tiền của một tháng")]);
+    expect((await read()).achievements).toContain("Doanh thu: 2.000 triệu đồng");
+    expect((await read()).achievements).not.toContain("Thu nhập");
+  });
+
   it("warns once when a figure seems to use a different unit than the previous year", async () => {
     const { ask } = await officerRoutes();
     const form = { part: "figures", revenue: "3200000", "revenue-before": "2800" };
