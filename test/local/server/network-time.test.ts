@@ -35,7 +35,7 @@ async function startAfterPowerCut(bootTime: string, isClockTrusted = () => true)
     isClockTrusted,
     hasOwnDatabase: true,
     refusesForms: () => false,
-    onFatalError: console.error,
+    onFatalError: (error) => expect.unreachable(String(error)),
     invoke: (_name, payload) => {
       reported.push(...WatchOperationInput.parse(JSON.parse(payload)).outages!);
       return Promise.resolve({ outcome: "answered", payload: JSON.stringify(answer) });

@@ -72,7 +72,7 @@ const isLetterhead = (stacks: readonly Stack[]): boolean =>
   stacks.every((stack) => listTexts(stack).some((text) => isLetterheadText(text) || signing.test(text)));
 
 const signing =
-  /^\((?:chữ )?ký|^(?:người (?:báo cáo|lập|viết)|xác nhận|thủ trưởng|giám đốc|chủ tịch|chủ trì|thư ký|[tk][mt]\.)/iu;
+  /^\((?:chữ )?ký|^[- ]*lưu ?:|^(?:người (?:báo cáo|lập|viết)|xác nhận|thủ trưởng|giám đốc|chủ tịch|chủ trì|thư ký|[tk][mt]\.)/iu;
 
 function isOneLongLine(cell: WordCell): boolean {
   const [first = "", ...others] = listTexts(toStack(cell));

@@ -12,6 +12,7 @@ import { restoreLostAmendments } from "#functions/decisions/restored/lost-amendm
 import { restoreFile } from "#functions/decisions/restored/restore-file.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import type { Decision } from "#schemas/decision.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -67,7 +68,7 @@ async function handBack(pdf: string) {
 }
 
 /** Includes the emails that wait for a daily digest. */
-function watchMails() {
+function watchMails(): () => Mail[] {
   const spies = [vi.spyOn(deps.mailer, "send").mockClear(), vi.spyOn(deps.mailer, "sendQueued").mockClear()];
   return () => spies.flatMap(({ mock }) => mock.calls.flat());
 }
