@@ -58,15 +58,18 @@ export function addTourToPage(
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
   const locale = { language: readPageLanguage(html), path: request.url ?? "/" };
   const isOwnTurn = radio !== undefined && html.includes(radio);
-  const isOwnDraft = step === "submit" && pathOf(request).startsWith(`/nominations/${run?.nominationId}`);
-  const stepPage = { showsOwnDossier: isOwnTurn || isOwnDraft, hasTicked: isOwnTurn };
+  const stepPage = { showsOwnDossier: isOwnTurn || isOwnDraft(request, run, step), hasTicked: isOwnTurn };
   const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step, stepPage);
-  const isSubmitting = step === "submit" && pathOf(request) === `/nominations/${run?.nominationId}/submit`;
+  const isSubmitting = isOwnDraft(request, run, step) && pathOf(request).endsWith("/submit");
   const body = (radio === undefined ? html : html.replace(radio, `${radio} checked`))
     .replace("<body>", isOwnTurn || isSubmitting ? '<body class="tour-turn">' : "<body>")
     .replace("</head>", `${tourStyleLink.html}</head>`)
     .replace('<header class="site">', (header) => bar.html + header);
   return { ...reply, body: isGzipped ? gzipSync(body) : body };
+}
+
+function isOwnDraft(request: IncomingMessage, run: TourRun | undefined, step: StepName | undefined): boolean {
+  return run !== undefined && step === "submit" && pathOf(request).startsWith(`/nominations/${run.nominationId}`);
 }
 
 /**
