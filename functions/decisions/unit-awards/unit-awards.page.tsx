@@ -1,5 +1,6 @@
 import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { keepNumbersWhole } from "#functions/platform/components/document-numbers.tsx";
 import { QrCode } from "#functions/platform/components/documents/qr-code.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
@@ -108,5 +109,5 @@ function AwardCell({ unit, award }: Props & AwardProps) {
 
 function DecisionCell({ award }: AwardProps) {
   const { cited, path } = describeAwardDecision(award);
-  return path === undefined ? cited : <a href={path}>{cited}</a>;
+  return path === undefined ? <>{keepNumbersWhole(cited)}</> : <a href={path}>{cited}</a>;
 }
