@@ -22,7 +22,7 @@ export const freezeMessages = defineMessages({
       title: "Hồ sơ đang tạm dừng xét",
       owner: (day: string) => [
         `Từ ${day}, hồ sơ tạm dừng ở bước hiện tại, vì có một việc liên quan cần được làm rõ trước. Quy định yêu cầu như vậy với mọi đề nghị; đây không phải là kết luận về đơn vị hay cá nhân được đề nghị.`,
-        "Hồ sơ và mọi kết quả đã có vẫn giữ nguyên. Ông/bà không cần làm gì; khi hồ sơ được xét tiếp, hệ thống gửi thư báo. Ông/bà vẫn có thể rút đề nghị.",
+        "Hồ sơ và mọi kết quả đã có vẫn giữ nguyên. Ông/bà không cần làm gì, và vẫn có thể rút đề nghị.",
         "Cần hỏi, xin gọi số điện thoại ở cuối trang.",
       ],
       ownerReturned: "Hồ sơ đang chờ bổ sung vẫn sửa và nộp lại được; hạn nộp không bị tính quá.",
@@ -75,7 +75,7 @@ export const freezeMessages = defineMessages({
       title: "The nomination is on hold",
       owner: (day: string) => [
         `The nomination has been on hold at its current stage since ${day}, because a related matter has to be cleared up first. The rules require this for every nomination; it is not a finding against anyone.`,
-        "The dossier and all results so far are kept. There is nothing for you to do; you will get an email when it resumes. You may still withdraw the nomination.",
+        "The dossier and all results so far are kept. There is nothing for you to do. You may still withdraw the nomination.",
         "Questions? Please call the number at the end of this page.",
       ],
       ownerReturned: "A returned dossier can still be corrected and submitted again; it does not become overdue.",

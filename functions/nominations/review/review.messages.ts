@@ -86,7 +86,8 @@ export const reviewMessages = defineMessages({
     duplicate: "Hồ sơ trùng với một hồ sơ khác nên chưa đồng ý được. Xin chờ hồ sơ trùng được xử lý.",
     frozen: {
       lead: "Vẫn có thể trả lại để bổ sung. Hồ sơ không bị tính quá hạn trong thời gian này.",
-      noAct: "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi hồ sơ được xét tiếp, ông/bà nhận thư có đường dẫn mới.",
+      noAct:
+        "Hồ sơ đang tạm dừng xét nên chưa đồng ý được. Khi được xét tiếp, hồ sơ trở lại danh sách việc của ông/bà.",
       refused: {
         title: "Chưa ghi ý kiến đồng ý",
         next: "Hồ sơ vừa được tạm dừng xét nên chưa đồng ý được. Chưa có gì được ghi.",
@@ -178,7 +179,7 @@ export const reviewMessages = defineMessages({
     frozen: {
       lead: "You may still return it. It does not become overdue in the meantime.",
       noAct:
-        "The nomination is on hold, so it cannot be approved yet. When it resumes, you will get an email with a new link.",
+        "The nomination is on hold, so it cannot be approved yet. When it resumes, it returns to your list of tasks.",
       refused: {
         title: "The approval was not recorded",
         next: "The nomination has just been put on hold, so it cannot be approved yet. Nothing was recorded.",
