@@ -69,7 +69,7 @@ export function earlierAwardMail(
   ]);
   return holdForDigest(mail, {
     rowName: nominee,
-    summary: `${subject}, theo Quyết định số ${entry.number}.${formatNoticeReason(reason)}`,
+    summary: `${subject} (số ${entry.number}).${formatNoticeReason(reason)}`,
     ...(state === "waiting" && { taskSubjectId: id }),
   });
 }

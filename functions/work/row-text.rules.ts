@@ -67,7 +67,7 @@ export function rowSubjects(row: Row, language: Language): string {
   return award === undefined ? shorten(detail) : `${decisionCaption({ award, amends }, language)}.`;
 }
 
-function findCause({ kind, cause, nomination }: Work, language: Language): string | undefined {
+export function findCause({ kind, cause, nomination }: Work, language: Language): string | undefined {
   const followsSilence = kind === "takeOver" || kind === "silentReviewer";
   const count = followsSilence && nomination && toOpenCount(nomination);
   return count ? stallMessages[language].delays[findDelay(count)] : cause?.[language];

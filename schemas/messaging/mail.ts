@@ -115,6 +115,8 @@ export const Mail = z.object({
   /** The body as text and HTML. The mailer adds the header and the help line. */
   text: z.string(),
   html: z.string(),
+  /** Stands first in the footer. */
+  footnote: z.string().optional(),
   /**
    * The ids of the nominations, sessions or decisions whose pages show this email's delivery status. For a daily
    * digest, the recipient's id.

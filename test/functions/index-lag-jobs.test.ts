@@ -59,7 +59,7 @@ describe("a digest, while the indexes lag", () => {
       deps.setNow(`${day}T01:00:00.000Z`);
       await sweepDeadlines(deps);
     }
-    expect(digests().slice(1)).toEqual([expect.stringContaining("Mới: - HTX Số 1")]);
+    expect(digests().slice(1)).toEqual([expect.stringContaining("HTX Số 1 Mới")]);
     expect(digests()[1]).not.toContain("HTX Số 2,");
   });
 });

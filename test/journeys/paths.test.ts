@@ -202,7 +202,7 @@ describe("an unanswered nomination", () => {
     expect(await recordOf(nomination)).toMatchObject({ state: "in-stage", current: 0 });
     const reminders = async (address: string, containing: string) =>
       (await fetchEmailsTo(season.url, address)).filter(({ text }) => text.includes(containing));
-    expect((await reminders(reviewer, "Quá hạn, đề nghị xử lý trước:")).length).toBe(2);
+    expect((await reminders(reviewer, "QUÁ HẠN")).length).toBe(2);
     expect((await reminders(demoUsers.desk, "Đôn đốc")).length).toBe(1);
 
     expect((await postForm(first, { answer: "approve" })).status).toBe(410);

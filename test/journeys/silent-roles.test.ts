@@ -206,7 +206,7 @@ describe("roles that stay silent, in order", { shuffle: false }, () => {
     const { text } = await officer.open(`/nominations/${unsubmitted.id}`);
     expect(text).toContain("Đã lỡ hạn nộp");
     expect(text).not.toContain("có thể nộp");
-    expect(await count(returned.officer, "được trả lại, chờ bổ sung và nộp lại")).toBe(maxReminders);
+    expect(await count(returned.officer, "Bổ sung và nộp lại")).toBe(maxReminders);
     expect(await recordOf(returned)).toMatchObject({ ending: "lapsed" });
   });
 

@@ -216,7 +216,7 @@ it("logs no function error or failed request", async () => {
   expect(wrong.filter((line) => !line.includes('"GET /sessions/{id}","status":404'))).toEqual([]);
 });
 
-it("sends each email once, within 72 columns, with one link and the help line", async () => {
+it("sends each email once, within 72 columns, with one button and the help line", async () => {
   const mails = await fetchEmailsTo(season.url, "");
   expect(mails.length).toBeGreaterThan(50);
   for (const { text, html, subject } of mails) {
@@ -226,9 +226,10 @@ it("sends each email once, within 72 columns, with one link and the help line", 
     expect(lines.filter((line) => line.length > 72)).toEqual([]);
     const links = text.match(/https?:\/\//g)?.length ?? 0;
     for (const one of bodies) expect(one, subject).toContain(`${season.url}/privacy`);
-    // A digest has one link per section, and every footer links to the privacy notice.
-    const sections = text.split(`\n${"-".repeat(72)}\n`).filter((section) => !/^Kính gửi .*,\s*$/u.test(section));
-    expect(links - 1, subject).toBe(sections.length);
+    // A digest's rows have links of their own, and every footer links to the privacy notice.
+    if (!html.includes("›")) expect(links - 1, subject).toBe(1);
+    expect(html.split("mso-padding-alt").length - 1, subject).toBeLessThanOrEqual(1);
+    expect(text.split("/review/").length - 1, subject).toBeLessThanOrEqual(1);
   }
   const records = (await season.items("work")).filter(({ PK }) => PK.startsWith("MAIL#"));
   expect(records.map(({ state }) => state)).not.toContain("pending");

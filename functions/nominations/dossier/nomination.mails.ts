@@ -1,4 +1,10 @@
-import { paragraph, renderMailBody, type MailBlock } from "#functions/platform/mails/mail-body.ts";
+import {
+  paragraph,
+  renderMailBody,
+  type MailBlock,
+  type MailRow,
+  smallPrint,
+} from "#functions/platform/mails/mail-body.ts";
 import { abridgeReasons } from "#functions/platform/mails/mail-length.rules.ts";
 import type { NoticeRow } from "#functions/platform/mails/notice.mails.ts";
 import { type AwardCode, formatConferral, getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
@@ -212,6 +218,10 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
 export function returnedMail(context: NominationMailContext, stageSeq: number): Mail {
   const { nomination } = context;
   const { ofWhole, ofParts } = listReturnRequests(nomination);
+  const reasons = abridgeReasons([
+    ...ofWhole,
+    ...ofParts.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
+  ]);
   const lapseDay = findLapseDay(nomination);
   return buildNominationMail(
     context,
@@ -220,18 +230,27 @@ export function returnedMail(context: NominationMailContext, stageSeq: number): 
     `Cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`,
     [
       paragraph("Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên."),
-      paragraph(ofWhole.length > 0 ? "Lý do trả lại, theo kết quả bỏ phiếu:" : "Chỉ cần sửa những điểm sau:"),
+      paragraph(ofWhole.length > 0 ? "Theo kết quả bỏ phiếu:" : "Chỉ cần sửa những điểm sau:"),
       {
-        kind: "list",
-        items: abridgeReasons([
-          ...ofWhole,
-          ...ofParts.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
-        ]),
+        kind: "facts",
+        rows: reasons.map((value, index) => ({
+          label: reasons.length > 1 ? `Lý do ${index + 1}` : "Lý do trả lại",
+          value,
+        })),
       },
-      nominationFactsBlock(context),
       nominationPageButton(context, "Mở hồ sơ để bổ sung"),
-      paragraph("Thông báo trả hồ sơ (PDF, in được) có ở trang của hồ sơ."),
+      { kind: "rows", rows: [buildReferenceRow(context)] },
+      smallPrint("Thông báo trả hồ sơ (PDF, in được) có ở trang của hồ sơ."),
       ...(lapseDay ? [paragraph(nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi")))] : []),
     ],
   );
 }
+
+const buildReferenceRow = ({ nomination, season }: NominationMailContext): MailRow => ({
+  name: labelNominee(printedNominee(nomination)),
+  detail: `${awardName(nomination)} · ${season.name}`,
+  notes: [
+    ...(nomination.reference === undefined ? [] : [`Mã hồ sơ: ${nomination.reference}`]),
+    `Hạn: ${formatDueDate(nomination)}`,
+  ],
+});

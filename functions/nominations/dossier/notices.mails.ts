@@ -63,17 +63,21 @@ export function grantVoidedMail(context: Context, entryId: string, act: Act): Ma
 /** The digest finds by this prefix the notices of a review that has come back. */
 export const movedNoticePrefix = (subjectId: string): string => `moved-${subjectId}-`;
 
+export const isMovedNotice = ({ id, kind }: Mail): boolean => kind === "notice" && id.startsWith("moved-");
+
 /** The context has the moved nomination. A people list gets one notice, which cannot know how many of it move. */
 export function reviewMovedMail({ nomination, to, publicUrl }: Context, act: Act): Mail {
   const { id, nominee, visit, wait } = nomination;
   const listId = submittedListId(nomination);
   const name = nameDossierOrList(nominee.name, listId);
+  // The former holder may have no page on which to read the rest.
+  const reason = formatNoticeReason(act.reason, Infinity);
   return buildNoticeMail(to, {
     id: `${movedNoticePrefix(listId ?? id)}${toLocalDate(act.at)}-${visit}-${wait?.extensions?.length ?? 0}`,
     subject: `Đã chuyển nơi khác thẩm định: ${name}, nay ở ${act.name}`,
-    ...buildDossierRow(nomination, `Đã chuyển cho ${act.name} thẩm định.${formatNoticeReason(act.reason)}`),
+    ...buildDossierRow(nomination, `Đã chuyển cho ${act.name} thẩm định.${reason}`),
     rowName: upperFirst(name),
-    body: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${formatNoticeReason(act.reason)}`,
+    body: `${formatTime(act)}, hồ sơ đề nghị ${awardName(nomination)} được chuyển đi, nên không còn chờ ý kiến của ông/bà.${reason}`,
     button: linkHome(publicUrl),
   });
 }

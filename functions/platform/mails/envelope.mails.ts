@@ -9,7 +9,7 @@ type MailContent = Pick<Mail, "id" | "kind" | "subject"> & {
 };
 
 const maxIdLength = 120;
-const maxSubjectLength = 200;
+export const maxSubjectLength = 200;
 
 /** Addresses and greets a person. The id is the idempotency key, so it must name the event and the recipient. */
 export function buildMail(

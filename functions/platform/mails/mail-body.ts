@@ -1,10 +1,12 @@
-import type { Mail } from "#schemas/messaging/mail.ts";
-import type { MailBlock, MailFact } from "./mail-blocks.ts";
+import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
+import { breakPlaceholder, type MailBlock, type MailFact, type MailRow } from "./mail-blocks.ts";
 import { renderBlockHtml, renderMailDocument } from "./mail-html.ts";
 
-export type { MailBlock, MailFact };
+export type { MailBlock, MailFact, MailRow };
 
 export const paragraph = (text: string): MailBlock => ({ kind: "paragraph", text });
+
+export const smallPrint = (text: string): MailBlock => ({ kind: "note", text });
 
 /** An email body as plain text and as HTML. `withMailLayout` adds the header and footer. */
 type MailBody = { readonly text: string; readonly html: string };
@@ -12,16 +14,38 @@ type MailBody = { readonly text: string; readonly html: string };
 function renderBlockText(block: MailBlock): string {
   switch (block.kind) {
     case "paragraph":
+    case "headline":
+    case "note":
       return wrapText(block.text);
-    case "title":
-      return `${"-".repeat(72)}\n${wrapText(block.text)}`;
+    case "heading":
+      return block.text.toLocaleUpperCase("vi");
     case "facts":
-      return block.rows.map(({ label, value }) => wrapText(`${label}: ${value}`)).join("\n");
+      return block.rows.map(renderFactText).join("\n");
+    case "rows":
+      return joinLines([...block.rows.map(renderRowText), block.rest?.text, block.rest?.url]);
+    case "wide-button":
+      return `${block.label}:\n${block.url}`;
     case "list":
-      return block.items.map((item) => wrapText(item, "  ").replace(/^ {2}/, "- ")).join("\n");
+      return block.items.map(renderItemText).join("\n");
     case "button":
       return `${block.lead === undefined ? "" : `${wrapText(block.lead)}\n\n`}${block.label}:\n${block.url}`;
   }
+}
+
+const renderFactText = ({ label, value, isCode }: MailFact): string =>
+  isCode ? `${label}: ${value}` : wrapText(`${label}: ${value}`);
+
+const renderItemText = (text: string): string => wrapText(text, "  ").replace(/^ {2}/, "- ");
+
+const joinLines = (lines: readonly (string | false | undefined)[]): string => lines.filter(Boolean).join("\n");
+
+function renderRowText({ name, detail, deadline, notes = [], isNew, names = [], url }: MailRow): string {
+  const facts = (isNew ? "Mới · " : "") + [detail, deadline?.text].filter(Boolean).join(", ");
+  const nominees = names.length > 1 && `Trong đó có: ${names.join("; ")}`;
+
+  // Programs take the first personal link of the text, which must be the button's.
+  const isPersonal = url?.includes(linkTokenPlaceholder);
+  return joinLines([renderItemText(joinLines([name, facts, ...notes, nominees])), !isPersonal && url]);
 }
 
 /** The greeting and the opening sentence stay above a button. */
@@ -46,7 +70,7 @@ function raiseButton(blocks: readonly MailBlock[]): readonly MailBlock[] {
 
 /** A list holds results, reasons or somebody's words. */
 const isNews = (block: MailBlock): boolean =>
-  block.kind === "list" || (block.kind === "facts" && block.rows.some(isCodeOrReason));
+  block.kind === "list" || block.kind === "rows" || (block.kind === "facts" && block.rows.some(isCodeOrReason));
 
 const isCodeOrReason = ({ label, isCode = false }: MailFact): boolean => isCode || label.startsWith(messages.reason);
 
@@ -67,30 +91,11 @@ export function withReplacedLinkNotice({ text, html }: MailBody): MailBody {
   };
 }
 
-/** Appends other emails for the same recipient to a body, each under its subject and without its greeting. */
-export function combineMailBodies(first: MailBody, others: readonly (MailBody & Pick<Mail, "subject">)[]): MailBody {
-  const titles = others.map(({ subject }) => renderMailBody([{ kind: "title", text: subject }]));
-  const greetingEndTag = "</p>";
-  return {
-    text: [
-      first.text,
-      ...others.flatMap(({ text }, index) => [titles[index]?.text, text.slice(text.indexOf("\n\n")).trimStart()]),
-    ].join("\n\n"),
-    html: [
-      first.html,
-      ...others.flatMap(({ html }, index) => [
-        titles[index]?.html,
-        html.slice(html.indexOf(greetingEndTag) + greetingEndTag.length),
-      ]),
-    ].join(""),
-  };
-}
-
 const maxLineLength = 72;
 
 /** Wraps text at 72 columns. A longer word, such as a URL, is not broken. */
 const wrapText = (text: string, indent = ""): string =>
-  text
+  breakPlaceholder(text)
     .split("\n")
     .map((line) => {
       const lines = [indent];
@@ -121,20 +126,21 @@ const messages = {
  * privacy notice. It needs only what every release has stored with a queued email.
  */
 export function withMailLayout(
-  { subject, text, html }: Pick<Mail, "subject" | "text" | "html">,
+  { subject, text, html, footnote }: Pick<Mail, "footnote" | "subject" | "text" | "html">,
   helpLine: string,
   privacyUrl: string,
   alliance?: string,
 ): MailBody {
   const footer = alliance === undefined ? messages.footer(helpLine) : messages.ownFooter(helpLine, alliance);
   return {
-    text: `${text}\n\n-- \n${wrapText(footer)}\n${messages.privacy}:\n${privacyUrl}\n`,
+    text: `${text}\n\n-- \n${wrapText(joinLines([footnote, footer]))}\n${messages.privacy}:\n${privacyUrl}\n`,
     html: renderMailDocument({
       subject,
       preview: findPreview(text),
       sender: alliance ?? messages.nationalAlliance,
       headline: findHeadline(subject),
       bodyHtml: html,
+      footnote,
       footer,
       privacy: { label: messages.privacy, url: privacyUrl },
     }),

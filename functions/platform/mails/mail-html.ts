@@ -1,4 +1,4 @@
-import type { MailBlock, MailFact } from "./mail-blocks.ts";
+import { breakPlaceholder, type MailBlock, type MailFact, type MailRow } from "./mail-blocks.ts";
 
 // Classic Outlook lays out with Word, which ignores `max-width`, a link's padding and a table's margin. Every width,
 // background and gap around a box therefore belongs to a table's cell.
@@ -7,6 +7,7 @@ const colours = {
   ink: "#231c19",
   muted: "#655b54",
   red: "#a5161d",
+  amber: "#855400",
   gold: "#b98e35",
   line: "#e8e0d4",
   paper: "#faf7f2",
@@ -21,8 +22,16 @@ export function renderBlockHtml(block: MailBlock): string {
   switch (block.kind) {
     case "paragraph":
       return renderParagraph(block.text);
-    case "title":
-      return `<h2 style="border-top:1px solid ${colours.line};margin:32px 0 16px;padding-top:24px;font-size:19px;line-height:1.35">${escapeHtml(block.text)}</h2>`;
+    case "headline":
+      return renderHeadline(block.text);
+    case "heading":
+      return `<h2 style="margin:0 0 6px;font-size:14px;line-height:1.5;color:${block.isAlert ? colours.red : colours.muted}">${escapeLines(block.text.toLocaleUpperCase("vi"))}</h2>`;
+    case "note":
+      return renderNote(block.text);
+    case "rows":
+      return renderRows(block);
+    case "wide-button":
+      return renderCell('style="padding:0 0 24px"', renderCell(buttonCell, renderButtonLink(block)));
     case "facts":
       return renderFacts(block.rows);
     case "list":
@@ -33,6 +42,11 @@ export function renderBlockHtml(block: MailBlock): string {
 }
 
 const renderParagraph = (text: string): string => `<p style="margin:0 0 16px">${escapeLines(text)}</p>`;
+
+const renderHeadline = (text: string): string =>
+  `<h1 style="margin:0 0 16px;font-size:22px;line-height:1.3">${escapeLines(text)}</h1>`;
+
+const renderNote = (text: string): string => `<p style="margin:0 0 12px;${smallText}">${escapeLines(text)}</p>`;
 
 const renderListItem = (text: string): string => `<li style="margin:0 0 6px">${escapeLines(text)}</li>`;
 
@@ -48,13 +62,50 @@ function renderFacts(rows: readonly MailFact[]): string {
 function renderFact({ label, value, isCode }: MailFact): string {
   // At this size, a receipt's 16 characters still fit a phone's line.
   const valueStyle = isCode ? ";font-family:Menlo,Consolas,monospace;font-size:27px;line-height:1.3" : "";
-  return `<p style="margin:0;${smallText}">${escapeHtml(label)}</p><p style="margin:0 0 12px;font-weight:bold${valueStyle}">${escapeLines(value)}</p>`;
+  return `<p style="margin:0;${smallText}">${escapeLines(label)}</p><p style="margin:0 0 12px;font-weight:bold${valueStyle}">${isCode ? escapeHtml(value) : escapeLines(value)}</p>`;
 }
 
+const rowRule = `border-top:1px solid ${colours.line}`;
+
+function renderRows({ rows, rest }: Extract<MailBlock, { kind: "rows" }>): string {
+  const lines = rows.map((row) => renderRow(renderRowContent(row), row.url));
+  if (rest) lines.push(renderRow(escapeLines(rest.text), rest.url));
+  return renderCell('style="padding:0 0 10px"', `<table ${layoutTable} width="100%">${lines.join("")}</table>`);
+}
+
+function renderRow(html: string, url: string | undefined): string {
+  const style = `${rowRule};padding:10px 0;${smallText}`;
+  if (url === undefined) return `<tr><td colspan="2" style="${style}">${html}</td></tr>`;
+
+  const link = (colour: string) =>
+    `href="${escapeHtml(url)}" style="display:block;color:${colour};text-decoration:none"`;
+  const arrow = `<td width="12" align="right" style="${rowRule};font-size:22px"><a aria-hidden="true" tabindex="-1" ${link(colours.red)}>›</a></td>`;
+  return `<tr><td style="${style}"><a ${link(colours.muted)}>${html}</a></td>${arrow}</tr>`;
+}
+
+function renderRowContent({ name, detail = "", deadline, notes = [], isNew }: MailRow): string {
+  const title = `<strong style="font-size:16px;color:${colours.ink}">${escapeLines(name)}</strong>`;
+  const mark = isNew ? `${emphasise("Mới", colours.ink)} · ` : "";
+  const facts = [escapeLines(detail), deadline && renderDeadline(deadline)].filter(Boolean).join(", ");
+  return [title, mark + facts, ...notes.map(escapeLines)].filter(Boolean).join("<br>");
+}
+
+function renderDeadline({ shortText, urgency }: NonNullable<MailRow["deadline"]>): string {
+  const unbroken = escapeHtml(shortText).replaceAll(" ", "&nbsp;");
+  if (urgency === undefined) return unbroken;
+  return emphasise(unbroken, urgency === "late" ? colours.red : colours.amber);
+}
+
+const emphasise = (html: string, colour: string): string => `<strong style="color:${colour}">${html}</strong>`;
+
+const buttonPadding = "14px 24px";
+const buttonCell = `align="center" bgcolor="${colours.red}" style="border-radius:9px;mso-padding-alt:${buttonPadding};${bodyText}"`;
+
+const renderButtonLink = ({ label, url }: { readonly label: string; readonly url: string }): string =>
+  `<a href="${escapeHtml(url)}" style="display:block;padding:${buttonPadding};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeHtml(label)}</a>`;
+
 function renderButton({ label, url, lead }: Extract<MailBlock, { kind: "button" }>): string {
-  const padding = "14px 24px";
-  const link = `<a href="${escapeHtml(url)}" style="display:block;padding:${padding};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeHtml(label)}</a>`;
-  const button = `<table ${layoutTable}><tr><td bgcolor="${colours.red}" style="border-radius:9px;mso-padding-alt:${padding};${bodyText}">${link}</td></tr></table>`;
+  const button = `<table ${layoutTable}><tr><td ${buttonCell}>${renderButtonLink({ label, url })}</td></tr></table>`;
   const address = `<p style="margin:8px 0 0;${smallText};word-break:break-all">${escapeHtml(url)}</p>`;
   return (lead === undefined ? "" : renderParagraph(lead)) + renderCell('style="padding:6px 0 16px"', button + address);
 }
@@ -66,6 +117,7 @@ type MailDocument = {
   readonly sender: string;
   readonly headline: string;
   readonly bodyHtml: string;
+  readonly footnote: string | undefined;
   readonly footer: string;
   readonly privacy: { readonly label: string; readonly url: string };
 };
@@ -91,18 +143,18 @@ export function renderMailDocument(mail: MailDocument): string {
 const renderPreview = (text: string): string =>
   `<div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(text)}${"&zwnj;&nbsp;".repeat(60)}</div>`;
 
-function renderCard({ sender, headline, bodyHtml, footer, privacy }: MailDocument): string {
+function renderCard({ sender, headline, bodyHtml, footnote, footer, privacy }: MailDocument): string {
   const header = renderCell(
     `style="padding:0 0 12px;border-bottom:2px solid ${colours.gold};font-size:15px;font-weight:bold;color:${colours.red}"`,
     escapeHtml(sender),
   );
   const main = renderCell(
-    `style="padding:22px 0 8px;${bodyText};overflow-wrap:anywhere"`,
-    `<h1 style="margin:0 0 16px;font-size:22px;line-height:1.3">${escapeHtml(headline)}</h1>${bodyHtml}`,
+    `style="padding:22px 0 8px;${bodyText};word-break:break-word"`,
+    bodyHtml.includes("<h1 ") ? bodyHtml : renderHeadline(headline) + bodyHtml,
   );
   const foot = renderCell(
     `style="padding:16px 0 0;border-top:1px solid ${colours.line};${smallText}"`,
-    `${escapeHtml(footer)} <a href="${escapeHtml(privacy.url)}" style="color:${colours.muted}">${escapeHtml(privacy.label)}</a>`,
+    `${footnote === undefined ? "" : renderNote(footnote)}${escapeHtml(footer)} <a href="${escapeHtml(privacy.url)}" style="color:${colours.muted}">${escapeHtml(privacy.label)}</a>`,
   );
   return renderCell(
     `bgcolor="#ffffff" style="padding:24px 20px;border:1px solid ${colours.line};border-radius:14px;${fontFamily}"`,
@@ -125,4 +177,4 @@ const escapeHtml = (text: string): string =>
     .replaceAll('"', "&quot;")
     .replaceAll("'", "&#39;");
 
-const escapeLines = (text: string): string => escapeHtml(text).replaceAll("\n", "<br>");
+const escapeLines = (text: string): string => escapeHtml(breakPlaceholder(text)).replaceAll("\n", "<br>");

@@ -1,10 +1,11 @@
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { abridgeList } from "../messages/long-list.messages.ts";
 
 /** An email has at most 600 words, of which the footer takes up to 60. */
 const maxWords = 540;
 
-export const isShortEnough = ({ subject, text }: { readonly subject: string; readonly text: string }): boolean =>
-  `${subject} ${text}`.split(/\s+/u).length <= maxWords;
+export const isShortEnough = ({ subject, text, footnote = "" }: Pick<Mail, "footnote" | "subject" | "text">): boolean =>
+  `${subject} ${text} ${footnote}`.split(/\s+/u).length <= maxWords;
 
 /** Cuts a quoted text whose whole is on the page behind the email's button. */
 export function abridgeText(text: string, maxQuotedWords: number): string {

@@ -33,8 +33,8 @@ export type Notice = NoticeRow & {
 const maxReasonWords = 60;
 
 /** Returns a sentence to append to a summary, with its leading space, or nothing if there is no reason. */
-export const formatNoticeReason = (reason: string | undefined): string =>
-  reason ? ` Lý do: ${abridgeText(reason, maxReasonWords).replace(/[\s.]+$/u, "")}.` : "";
+export const formatNoticeReason = (reason: string | undefined, maxWords = maxReasonWords): string =>
+  reason ? ` Lý do: ${abridgeText(reason, maxWords).replace(/[\s.]+$/u, "")}.` : "";
 
 export function buildNoticeMail(to: Person, notice: Notice): Mail {
   const { id, subject, body, button, kind = "notice", isUrgent, nominationId, ...row } = notice;

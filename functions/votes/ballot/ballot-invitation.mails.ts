@@ -1,11 +1,10 @@
-import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, type MailBlock, type MailRow } from "#functions/platform/mails/mail-body.ts";
 import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
-import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { remainingCandidates } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime, toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
-import type { Session, Voter } from "#schemas/votes/session.ts";
+import type { Candidate, Session, Voter } from "#schemas/votes/session.ts";
 import { describeMeeting } from "../session/meeting.rules.ts";
 import {
   ballotInvitationMailId,
@@ -34,13 +33,22 @@ const messages = {
 const maxListedNominees = 10;
 const maxNoteWords = 60;
 
-function listNominees(session: Session): readonly string[] {
+function buildNomineeBlocks(session: Session): MailBlock[] {
   const candidates = remainingCandidates(session, session.round);
-  return candidates.length > maxListedNominees
-    ? [...Map.groupBy(candidates, ({ award }) => award)].map(
-        ([award, { length }]) => `${shortAwardName(award).vi}: ${length}`,
-      )
-    : candidates.map((one) => `${labelNominee(one)} (${one.province}): ${shortAwardName(one.award).vi}`);
+  const byAward = [...Map.groupBy(candidates, ({ award }) => shortAwardName(award).vi)];
+  if (candidates.length > maxListedNominees)
+    return [{ kind: "list", items: byAward.map(([award, { length }]) => `${award}: ${length}`) }];
+
+  return byAward.flatMap(([award, nominees]) => [
+    paragraph(`${award}:`),
+    { kind: "rows", rows: nominees.map(buildNomineeRow) },
+  ]);
+}
+
+/** A collective is its own unit, and a namesake's name already has some of these facts. */
+function buildNomineeRow({ name, position = "", organisationName, province }: Candidate): MailRow {
+  const facts = [position, organisationName].filter((fact) => !name.includes(fact));
+  return { name, detail: [...facts, province].filter(Boolean).join(" · ") };
 }
 
 /**
@@ -74,7 +82,7 @@ export function buildBallotInvitationMail(
         ...(round === 1 ? describeMeeting(session, "vi") : []),
         ...(note === "" ? [] : [{ label: messages.note, value: abridgeText(note, maxNoteWords) }]),
       ]),
-      { kind: "list", items: listNominees(session) },
+      ...buildNomineeBlocks(session),
       ...recusalBlocks(session, voter),
       ...votingNoteBlocks(session, deputy !== undefined),
     ],

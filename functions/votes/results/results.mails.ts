@@ -1,5 +1,6 @@
-import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
-import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
+import { type MailBlock, paragraph, smallPrint } from "#functions/platform/mails/mail-body.ts";
+import { holdForDigest } from "#functions/platform/mails/notice.mails.ts";
+import { abridgeList, longListMessages } from "#functions/platform/messages/long-list.messages.ts";
 import { isNationalAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -22,7 +23,6 @@ const messages = {
   mayBeInvited: "Khi có phiên mới cho các hồ sơ còn chờ, thành viên sẽ nhận thư mời.",
   drafted: "Với khen thưởng của Liên minh, hệ thống tự lập dự thảo quyết định và trình ký.",
   toPropose: "Các hồ sơ được chọn để trình cấp trên khen thưởng đang chờ ở trang “Việc của tôi”.",
-  line: (name: string, outcome: string, why: string) => `${name}: ${outcome}. ${why}`,
   total: (award: string, chosen: number, all: number) => `${award}: ${chosen}/${all} được chọn.`,
   button: "Xem kết quả và biên bản",
   next: "Biên bản có thể tải về từ trang kết quả để ký.",
@@ -92,7 +92,7 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
     formatSubject(session),
     [
       paragraph(formatOpening(session, messages.intro)),
-      buildResultList(session),
+      ...buildResultBlocks(session),
       ...newSessionBlocks(session, isAsked, publicUrl, [
         { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
       ]),
@@ -132,6 +132,7 @@ export function buildVoterResultMail(
   const isAsked = isOrganiser(session, to, false);
   const pageBlocks = isSeated ? resultPageBlocks(session, publicUrl) : receiptPageBlocks(session, publicUrl);
   const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
+  const linkNotes = hasLiveLink ? [messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi"))] : [];
   const mail = buildSessionMail(
     session,
     "result-told",
@@ -140,18 +141,18 @@ export function buildVoterResultMail(
     formatSubject(session),
     [
       paragraph(formatOpening(session, messages.voterIntro)),
-      buildResultList(session),
+      ...buildResultBlocks(session),
       ...newSessionBlocks(session, isAsked, publicUrl, pageBlocks),
       sessionFactsBlock(session),
-      ...(hasLiveLink ? [paragraph(messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi")))] : []),
+      ...linkNotes.map(smallPrint),
     ],
   );
-  return holdUnlessAsked(mail, session, isAsked);
+  return holdUnlessAsked(mail, session, isAsked, isSeated ? undefined : [...quoteResults(session), ...linkNotes]);
 }
 
 const resultPageBlocks = ({ id }: Session, publicUrl: string): MailBlock[] => [
   { kind: "button", label: messages.voterButton, url: publicUrl + routes.session(id) },
-  paragraph(messages.signIn),
+  smallPrint(messages.signIn),
 ];
 
 const receiptPageBlocks = ({ id }: Session, publicUrl: string): MailBlock[] => [
@@ -159,45 +160,71 @@ const receiptPageBlocks = ({ id }: Session, publicUrl: string): MailBlock[] => [
   { kind: "button", label: messages.checkButton, url: `${publicUrl}${routes.receipts()}?session=${id}` },
 ];
 
-/** The totals per award, and the first of those who were not chosen. Without a quorum, only that. */
-function summariseResults(session: Session): [totals: string[], names: string[]] {
-  const failed = findFailedQuorum(session);
-  if (failed) return [[voteMessages.vi.noQuorum(failed.present, failed.mayVote, failed.quorum)], []];
-  const results = finalResults(session);
-  const totals = [...Map.groupBy(results, resultAward)].map(([award, all]) =>
-    messages.total(shortAwardName(award).vi, all.filter(({ outcome }) => outcome === "chosen").length, all.length),
-  );
-  const others = results
-    .filter(({ outcome }) => outcome !== "chosen")
-    .map(({ name, outcome }) => `${name}: ${voteMessages.vi.outcomes[outcome]}.`);
-  return [totals, [...abridgeList(others, "vi")]];
-}
-
-/** A long digest would drop the request for a new session. */
-const holdUnlessAsked = (mail: Mail, session: Session, isAsked: boolean): Mail =>
-  needsNewSession(session) && isAsked ? mail : { ...mail, mayWait: true, summary: formatSummary(session) };
-
-const formatSummary = (session: Session): string =>
-  summariseResults(session)
-    .map((part) => part.join(" "))
-    .join("\n")
-    .trim();
-
 const maxExplainedResults = 10;
 
-const buildResultList = (session: Session): MailBlock => ({
-  kind: "list",
-  items:
-    session.candidates.length > maxExplainedResults
-      ? summariseResults(session).flat()
-      : finalResults(session).map((result) =>
-          messages.line(
-            result.name,
-            voteMessages.vi.outcomes[result.outcome],
-            describeResult(result, session.results.length, "vi"),
-          ),
-        ),
-});
+/** A long list has only its totals, and the first of those who were not chosen. */
+function buildResultBlocks(session: Session): MailBlock[] {
+  const isLong = session.candidates.length > maxExplainedResults;
+  const totals: MailBlock[] = isLong ? [{ kind: "list", items: listTotals(session) }] : [];
+  const groups = groupByOutcome(isLong ? listExceptions(session) : finalResults(session));
+  return [
+    ...totals,
+    ...groups.flatMap(([outcome, results]): MailBlock[] => {
+      const rows = results.slice(0, maxExplainedResults).map((result) => ({
+        name: result.name,
+        detail: isLong ? undefined : describeResult(result, session.results.length, "vi"),
+      }));
+      const rest =
+        results.length > rows.length ? { text: longListMessages.vi.others(results.length - rows.length) } : undefined;
+      return [paragraph(`${outcome}:`), { kind: "rows", rows, rest }];
+    }),
+  ];
+}
+
+type FinalResults = ReturnType<typeof finalResults>;
+
+/** The chosen come first. */
+const groupByOutcome = (results: FinalResults) =>
+  Object.entries(voteMessages.vi.outcomes)
+    .map(([key, label]) => [label, results.filter(({ outcome }) => outcome === key)] as const)
+    .filter(([, { length }]) => length > 0);
+
+/** The totals per award. Without a quorum, only that. */
+function listTotals(session: Session): string[] {
+  const failed = findFailedQuorum(session);
+  if (failed) return [voteMessages.vi.noQuorum(failed.present, failed.mayVote, failed.quorum)];
+
+  return [...Map.groupBy(finalResults(session), resultAward)].map(([award, all]) =>
+    messages.total(shortAwardName(award).vi, all.filter(({ outcome }) => outcome === "chosen").length, all.length),
+  );
+}
+
+const listExceptions = (session: Session): FinalResults =>
+  findFailedQuorum(session) ? [] : finalResults(session).filter(({ outcome }) => outcome !== "chosen");
+
+/** The digest's row would omit the request for a new session. */
+function holdUnlessAsked(mail: Mail, session: Session, isAsked: boolean, lines = summariseResults(session, 1)): Mail {
+  if (needsNewSession(session) && isAsked) return mail;
+  return holdForDigest(mail, { rowName: mail.subject, summary: lines.join("\n") });
+}
+
+const summariseResults = (session: Session, maxNames: number): string[] => [
+  ...listTotals(session),
+  ...groupByOutcome(listExceptions(session)).map(([outcome, results]) => {
+    const names = results.map(({ name }) => name);
+    return `${outcome}: ${abridgeList(names, "vi", maxNames).join(", ")}.`;
+  }),
+];
+
+/** Gives all that the email says of the results, for a reader who cannot open their page from the digest. */
+function quoteResults(session: Session): string[] {
+  if (session.candidates.length > maxExplainedResults) return summariseResults(session, maxExplainedResults);
+
+  return groupByOutcome(finalResults(session)).flatMap(([outcome, results]) => [
+    `${outcome}:`,
+    ...results.map((result) => `– ${result.name}. ${describeResult(result, session.results.length, "vi")}`),
+  ]);
+}
 
 /** Builds the email that notifies a voter or the desk of a cancelled session. */
 export function buildSessionCancelledMail(

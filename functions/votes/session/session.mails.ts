@@ -1,5 +1,5 @@
 import { buildMail, toMailId } from "#functions/platform/mails/envelope.mails.ts";
-import { paragraph, type MailBlock, type MailFact } from "#functions/platform/mails/mail-body.ts";
+import { paragraph, type MailBlock, type MailFact, smallPrint } from "#functions/platform/mails/mail-body.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -121,8 +121,8 @@ export const voteButton = (url: string): MailBlock => ({
  * not vote.
  */
 export const votingNoteBlocks = (session: Session, hasDeputy = false): MailBlock[] => [
-  paragraph(messages.secret),
-  paragraph((hasDeputy ? messages.deputedAbsenceNote : messages.absenceNote)(describeAbsenceEffect(session))),
+  smallPrint(messages.secret),
+  smallPrint((hasDeputy ? messages.deputedAbsenceNote : messages.absenceNote)(describeAbsenceEffect(session))),
 ];
 
 /** Where a notice leads: to the ballot or, for a seat that was handed over, to the session's page. */

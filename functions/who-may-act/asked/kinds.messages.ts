@@ -144,7 +144,7 @@ export const workLabels = defineMessages<Readonly<Record<WorkKind, Labels>>>({
 /** `group` is the group's name, `count` is worded, and `due` is a deadline with its dash, or empty. */
 type DailyDigestLine = (row: Readonly<Record<"count" | "due" | "group", string>>) => string;
 
-/** The digest's line for a row, where it differs from the row's heading. */
+/** The digest's subject for a row, where it differs from the row's heading. */
 export const dailyDigestLines: Readonly<Partial<Record<WorkKind, DailyDigestLine>>> = {
   clusterSession: ({ group, due }) => `Mở phiên bỏ phiếu: ${group}${due}`,
   clusterConference: ({ group, due }) => `Họp hội nghị cụm, vì không đủ người bỏ phiếu kín: ${group}${due}`,

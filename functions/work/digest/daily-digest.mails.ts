@@ -1,14 +1,11 @@
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
-import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
-import { buildMail, greet } from "#functions/platform/mails/envelope.mails.ts";
-import { type MailBlock, paragraph, renderMailBody, combineMailBodies } from "#functions/platform/mails/mail-body.ts";
-import { isShortEnough } from "#functions/platform/mails/mail-length.rules.ts";
-import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
-import { rowMessages } from "#functions/who-may-act/asked/kinds.messages.ts";
+import { buildMail, greet, maxSubjectLength } from "#functions/platform/mails/envelope.mails.ts";
+import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import {
   dueOf,
   findResponsibleSeat,
+  groupTasks,
   type ListedWork,
   type TaskRow,
   type Work,
@@ -18,19 +15,27 @@ import { linkTokenPlaceholder, type Mail, type MailRecord } from "#schemas/messa
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds, formatLongDate } from "#schemas/values/dates.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import {
   chooseTopic,
-  type DigestTopic,
-  formatTopic,
   countDossiers,
-  describeRow,
   type DailyDigest,
+  formatTopic,
+  isAskedBy,
+  isDossierWork,
+  selectTaskList,
   summarise,
-  urgencies,
 } from "./daily-digest.rules.ts";
-import { buildList, buildUrgencyBlocks } from "./dossier-lists.mails.ts";
-import { dailyDigestDetails, summariseNotices, formatResultTotals, sortNotices } from "./held-notices.mails.ts";
+import {
+  buildNoticeParts,
+  buildNoticeRow,
+  dropRepeatedRequests,
+  listResultTotals,
+  sortNotices,
+} from "./held-notices.mails.ts";
+import { type DigestPart, type DigestRow, renderToFit } from "./row-lists.mails.ts";
+import { buildTaskRows } from "./task-rows.mails.ts";
 
 /** Builds the id of a person's daily digest email. One id per person and day makes sending idempotent. */
 export const dailyDigestId = (personId: string, day: LocalDate): string =>
@@ -43,191 +48,151 @@ type Addressed = {
   readonly now: Instant;
 };
 
-/**
- * Builds a person's daily digest, followed by the emails that were held back for it. Returns undefined when there is
- * nothing to send.
- */
+/** Builds a person's daily digest from their work and held emails. Undefined if there is nothing to send. */
 export function buildDailyDigestMail(
   facts: Addressed,
   digest: DailyDigest | undefined,
   held: readonly MailRecord[],
 ): Mail | undefined {
-  const notices = sortNotices(held.flatMap(({ waiting }) => waiting ?? []));
-  const totals = formatResultTotals(notices);
-  let mail: Mail | undefined;
-  for (const detail of dailyDigestDetails) {
-    const work = digest ? [buildPendingWorkMail(facts, digest, detail.maxNames)] : [];
-    const parts = [...work, ...summariseNotices(notices, detail, facts.publicUrl)];
-    mail = joinMails(facts, parts, digest || notices.length > 1 ? totals : "");
-    if (!mail || isShortEnough(mail)) break;
-  }
-  return mail;
+  const notices = sortNotices(dropRepeatedRequests(held.flatMap(({ waiting }) => waiting ?? [])));
+  return digest ? buildWorkMail(facts, digest, notices) : buildNewsMail(facts, notices);
 }
 
-/** `totals` counts the results among the emails. They are the subject, unless work with a deadline comes first. */
-function joinMails({ id, to }: Addressed, mails: readonly Mail[], totals: string): Mail | undefined {
-  const [first, ...others] = mails;
-  if (!first) return undefined;
-  const { mayWait: _mayWait, grant: _grant, result, subject, ...mail } = first;
-  const leadsWithTotals = totals !== "" && result !== undefined;
-  const uncounted = others.filter((other) => !other.result).length;
-  const notes = [leadsWithTotals ? "" : totals, uncounted > 0 ? `và ${uncounted} tin khác` : ""]
-    .filter(Boolean)
-    .join(", ");
-  const lead = leadsWithTotals ? `Kết quả khen thưởng: ${totals}` : subject;
-  const ending = notes === "" ? "" : ` (${notes})`;
-  return {
-    ...mail,
-    // Without its subject, the first email needs a heading like the others.
-    ...(leadsWithTotals ? combineMailBodies(renderMailBody([greet(to)]), mails) : combineMailBodies(first, others)),
-    id,
-    kind: "daily",
-    about: [to.id],
-    to: { personId: to.id, name: to.name, email: to.email },
-    subject: lead.slice(0, 200 - ending.length) + ending,
-  };
-}
+function buildWorkMail(facts: Addressed, digest: DailyDigest, held: readonly Mail[]): Mail {
+  const { publicUrl, now } = facts;
+  const notices = held.filter(({ taskSubjectId }) => taskSubjectId === undefined);
+  const requests = held.filter(({ taskSubjectId }) => taskSubjectId !== undefined);
 
-/** Builds the summary of a person's pending work: what is late, due and new, with one link to all of it. */
-function buildPendingWorkMail(facts: Addressed, digest: DailyDigest, maxRows: number): Mail {
-  const { id, to, publicUrl, now } = facts;
-  const { rowCount, reviews, returned, rows } = digest;
-  const link = buildReviewerLink(to, reviews, now);
+  const list = selectTaskList(digest, requests, now);
+  const unlisted = requests.filter((request) => !list.news.some((task) => isAskedBy(task, request)));
+  const rows = [...buildTaskRows(list, publicUrl, now), ...unlisted.map((one) => buildNoticeRow(one, publicUrl))];
+
   const topic = chooseTopic(digest, now);
-  return {
-    ...buildMail(to, {
-      id,
-      kind: "daily",
-      subject: formatTopic(topic, now),
-      about: [to.id],
-      blocks: [
-        ...buildOpening(topic, digest, facts),
-        ...urgencies.flatMap((urgency) => buildUrgencyBlocks(digest, urgency, now, maxRows)),
-        ...buildRowBlocks(topic.kind === "row" ? rows.slice(1) : rows, now, maxRows),
-        ...(topic.kind === "revision" || returned.length === 0 ? [] : [paragraph(describeReturned(returned))]),
-        ...(topic.kind === "review" ? [] : buildReviewSection(reviews, publicUrl)),
-        paragraph(`Trang “Việc của tôi” có ${rowMessages.vi.count(rowCount)}.`),
-        paragraph(
-          `${reviews.length === 0 ? "" : personalLinkNote}Thư này chỉ đến khi có việc mới hoặc đến ngày nhắc, nhiều nhất mỗi ngày một thư. ${describeSilence([...reviews, ...returned])}`.trimEnd(),
-        ),
-      ],
-    }),
-    ...(link && { link }),
-  };
-}
-
-function buildOpening(
-  topic: DigestTopic,
-  { reviews, returned }: DailyDigest,
-  { publicUrl, now }: Addressed,
-): MailBlock[] {
-  if (topic.kind === "row")
-    return [paragraph(`${formatTaskRow(topic.row, now)}.`), signedInButton(publicUrl + commonPath([topic.row]))];
-
-  const all = topic.kind === "review" ? reviews : returned;
-  // The subject names it, so the sentence and the button must single it out among the others.
-  const named = all.length > 1 ? findOnly(topic.dossiers) : undefined;
-  return topic.kind === "review"
-    ? [paragraph(describeReviews(reviews, named)), listButton(publicUrl, named)]
-    : [paragraph(describeReturned(returned, named)), signedInButton(publicUrl + commonPath(topic.dossiers))];
-}
-
-/** Each digest replaces the link to the reviews, so they get a section of their own if they are not its topic. */
-function buildReviewSection(reviews: readonly ListedWork[], publicUrl: string): MailBlock[] {
-  if (reviews.length === 0) return [];
-  return [
-    { kind: "title", text: "Hồ sơ chờ ý kiến" },
-    paragraph(describeReviews(reviews)),
-    listButton(publicUrl, undefined),
+  const named = topic.kind === "review" && digest.reviews.length > 1 ? findOnly(topic.dossiers) : undefined;
+  const newsCount = notices.length > 0 ? `, ${notices.length} tin mới` : "";
+  const parts: DigestPart[] = [
+    { kind: "headline", text: upperFirst(countWork(list.rows, unlisted.length)) + newsCount },
+    ...buildTaskParts(list.rows, rows),
+    buildTaskButton(list.rows, rows, publicUrl, named),
+    ...buildNoticeParts(notices, publicUrl, { followsTasks: true }),
   ];
+  return composeMail(facts, appendCounts(formatTopic(topic, now), notices), parts, digest.reviews);
 }
 
-function buildRowBlocks(rows: readonly TaskRow[], now: Instant, maxRows: number): MailBlock[] {
-  if (rows.length === 0) return [];
-  const lines = rows.map((row) => formatTaskRow(row, now));
-  return [paragraph("Việc khác, làm sau khi đăng nhập:"), { kind: "list", items: abridgeList(lines, "vi", maxRows) }];
+/** Lists no work, because a new link to the reviews would revoke the one that the reader has. */
+function buildNewsMail(facts: Addressed, notices: readonly Mail[]): Mail | undefined {
+  const [first, ...others] = notices;
+  if (!first) return undefined;
+  if (others.length === 0) return { ...buildEnvelope(facts, first.subject), text: first.text, html: first.html };
+
+  const totals = listResultTotals(notices);
+  const lead = totals.length > 0 ? `Kết quả khen thưởng: ${totals.join(", ")}` : first.subject;
+  const uncounted = others.filter(({ result }) => !result);
+  const counts = uncounted.length > 0 ? [...totals, `${uncounted.length} tin khác`] : totals;
+  return composeMail(facts, appendCounts(lead, uncounted), [
+    { kind: "headline", text: totals.length > 0 ? counts.join(",\n") : `${notices.length} tin mới` },
+    ...buildNoticeParts(notices, facts.publicUrl, { followsTasks: false }),
+  ]);
 }
 
-function formatTaskRow(row: TaskRow, now: Instant): string {
-  const contacts = (row.contacts ?? []).map(({ name, phone, email }) => `${name}: ${phone ?? email}`);
-  return [describeRow(row, now), ...contacts].join(" – ");
+function appendCounts(subject: string, notices: readonly Mail[]): string {
+  const otherCount = notices.filter(({ result }) => !result).length;
+  const counts = [...listResultTotals(notices), ...(otherCount > 0 ? [`và ${otherCount} tin khác`] : [])];
+  const ending = counts.length > 0 ? ` (${counts.join(", ")})` : "";
+  return subject.slice(0, maxSubjectLength - ending.length) + ending;
 }
-
-/** Names the earliest day if several returned dossiers can lapse. Each one's page has its own. */
-function describeSilence(waiting: readonly Work[]): string {
-  // A dossier goes on without some other work, such as its province's submission.
-  if (waiting.length === 0) return "";
-
-  const days = waiting.flatMap(({ nomination }) => (nomination && findLapseDay(nomination)) ?? []).toSorted();
-  if (days[0] === undefined) return "Khi ông/bà chưa làm, hồ sơ được giữ nguyên.";
-  const warning = nominationMessages.vi.lapsesAfter(formatLongDate(days[0], "vi"));
-  return days[0] === days.at(-1)
-    ? warning
-    : `${warning} Đó là ngày sớm nhất; trang của mỗi hồ sơ ghi ngày của hồ sơ đó.`;
-}
-
-function describeReviews(reviews: readonly ListedWork[], named?: Work): string {
-  const cut = reviews.some(({ hasMore }) => hasMore) ? "; thư này chỉ nêu một phần" : "";
-  return `Có ${countDossiers(reviews)} hồ sơ chờ ý kiến của ông/bà${mentionAmong(named)}${cut}. Xin mở danh sách, đọc hồ sơ rồi chọn đồng ý, trả lại để bổ sung, hoặc không đồng ý.`;
-}
-
-const describeReturned = (returned: readonly ListedWork[], named?: Work): string =>
-  `Có ${countDossiers(returned)} hồ sơ được trả lại, chờ bổ sung và nộp lại${mentionAmong(named)}.`;
-
-const mentionAmong = (named: Work | undefined): string =>
-  named ? `, trong đó có hồ sơ của ${named.subject.name}` : "";
 
 /** The id of a person's manual reminder on a day. A later attempt is used only if the earlier ones bounced. */
 export const manualReminderId = (personId: string, day: LocalDate, attempt = 1): string =>
   `reminder-${personId}-${day.replaceAll("-", "")}-${attempt}`;
 
 /** Builds the desk's manual reminder: one email that lists all the given pending nominations. */
-export function manualReminderMail({ id, to, publicUrl, now }: Addressed, waiting: readonly Work[]): Mail {
-  const reviews = waiting.filter(({ kind }) => kind === "review");
-  const link = buildReviewerLink(to, reviews, now);
-  const [first] = waiting;
-  return {
-    ...buildMail(to, {
-      id,
-      kind: "reminder",
-      subject: `Nhắc, ${summarise(waiting, now)}`,
-      about: [waiting.length === 1 && first ? first.subject.id : to.id],
-      blocks: [
-        paragraph("Xin nhắc ông/bà về hồ sơ dưới đây, đang chờ ông/bà."),
-        buildList(waiting),
-        reviews.length > 0 ? listButton(publicUrl, findOnly(waiting)) : signedInButton(publicUrl + commonPath(waiting)),
-        paragraph(`${reviews.length === 0 ? "" : personalLinkNote}${describeSilence(waiting)}`),
-      ],
-    }),
-    ...(link && { link }),
-  };
+export function manualReminderMail(facts: Addressed, waiting: readonly ListedWork[]): Mail {
+  const { to, publicUrl, now } = facts;
+  const groups = groupTasks(
+    waiting.map((one) => ({ ...one, isPassedOn: false })),
+    now,
+  );
+  // The total is the seat's, and says nothing about one of several groups.
+  const work = groups.length > 1 ? groups.map((group) => ({ ...group, total: undefined })) : groups;
+  const rows = buildTaskRows({ rows: work, news: work.flatMap(({ tasks }) => tasks), arrivals: [] }, publicUrl, now);
+
+  const only = findOnly(waiting);
+  const parts: DigestPart[] = [
+    { kind: "headline", text: `Xin nhắc: ${countDossiers(waiting)} hồ sơ đang chờ ông/bà` },
+    ...buildTaskParts(work, rows),
+    buildTaskButton(work, rows, publicUrl, only),
+  ];
+  const mail = composeMail(facts, `Nhắc, ${summarise(waiting, now)}`, parts, waiting.filter(isReview));
+  return { ...mail, kind: "reminder", about: [only?.subject.id ?? to.id] };
 }
 
-const findOnly = (waiting: readonly Work[]): Work | undefined => (waiting.length === 1 ? waiting[0] : undefined);
+const findOnly = <Item>(items: readonly Item[]): Item | undefined => (items.length === 1 ? items[0] : undefined);
 
-function listButton(publicUrl: string, named: Work | undefined): MailBlock {
-  const query = named?.kind === "review" ? `?dossier=${named.subject.id}` : "";
-  return {
-    kind: "button",
-    label: "Mở danh sách và cho ý kiến",
-    url: `${publicUrl}${routes.reviewList(linkTokenPlaceholder)}${query}`,
-  };
+const isReview = ({ kind }: Work): boolean => kind === "review";
+
+/** Each dossier counts, but a group of other work is one task. */
+function countWork(work: readonly TaskRow[], requestCount: number): string {
+  const count = work.reduce(
+    (sum, row) => sum + (isDossierWork(row) ? (row.total ?? row.tasks.length) : 1),
+    requestCount,
+  );
+  const isPartial = work.some((row) => isDossierWork(row) && row.hasMore && row.total === undefined);
+  const noun = requestCount === 0 && work.every(isReview) ? "hồ sơ chờ ý kiến" : "việc cần làm";
+  return `${isPartial ? "hơn " : ""}${count} ${noun}`;
 }
 
-const signedInButton = (url: string): MailBlock => ({
-  kind: "button",
-  label: "Mở để làm tiếp",
-  url,
-});
-
-/** Returns the page of the work if it has one page, and else the home page. */
-function commonPath(waiting: readonly Work[]): string {
-  const [only, ...others] = new Set(waiting.map(({ href }) => href));
-  return only !== undefined && others.length === 0 ? only : routes.home();
+function buildTaskParts(work: readonly TaskRow[], rows: readonly DigestRow[]): DigestPart[] {
+  const late = rows.filter(({ deadline }) => deadline?.urgency === "late");
+  const others = rows.filter((row) => !late.includes(row));
+  const noun = rows.every(({ list }) => list === "review") ? "hồ sơ" : "việc";
+  const isQueueCut = work.some((row) => isDossierWork(row) && row.hasMore);
+  return [
+    { kind: "section", heading: [{ kind: "heading", text: "Quá hạn", isAlert: true }], rows: late, noun },
+    { kind: "section", heading: late.length > 0 ? [{ kind: "heading", text: "Tiếp theo" }] : [], rows: others, noun },
+    ...(isQueueCut ? [{ kind: "note", text: "Thư này chỉ nêu một phần các hồ sơ đang chờ." } as const] : []),
+  ];
 }
+
+/** `named` is the review that the subject names, which the list then shows first. */
+function buildTaskButton(
+  work: readonly TaskRow[],
+  rows: readonly DigestRow[],
+  publicUrl: string,
+  named: Work | undefined,
+): MailBlock {
+  const homeLabel = "Mở việc của tôi";
+  if (work.some(isReview)) {
+    const query = named ? `?dossier=${named.subject.id}` : "";
+    const label = work.every(isReview) ? "Xem và cho ý kiến" : homeLabel;
+    return wideButton(label, publicUrl + routes.reviewList(linkTokenPlaceholder) + query);
+  }
+
+  const [only, url] = [findOnly(work), findOnly(rows)?.url];
+  if (only?.href === undefined || url === undefined) return wideButton(homeLabel, publicUrl + routes.home());
+
+  const [, , label] = workLabels.vi[only.kind];
+  return wideButton(label, url);
+}
+
+const wideButton = (label: string, url: string): MailBlock => ({ kind: "wide-button", label, url });
 
 const personalLinkNote =
-  "Đường dẫn tới danh sách chỉ dành riêng cho ông/bà và không cần tài khoản; xin luôn dùng thư mới nhất. ";
+  "Đường dẫn thẩm định là của riêng ông/bà, không cần tài khoản; xin dùng thư mới nhất. Hồ sơ chưa xét được giữ nguyên.";
+
+function composeMail(
+  facts: Addressed,
+  subject: string,
+  parts: readonly DigestPart[],
+  reviews: readonly Work[] = [],
+): Mail {
+  const link = buildReviewerLink(facts.to, reviews, facts.now);
+  const mail = { ...buildEnvelope(facts, subject), ...(link && { link, footnote: personalLinkNote }) };
+  return { ...mail, ...renderToFit([greet(facts.to), ...parts], mail) };
+}
+
+const buildEnvelope = ({ id, to }: Addressed, subject: string): Mail =>
+  buildMail(to, { id, kind: "daily", subject, about: [to.id], blocks: [] });
 
 /** How long a link outlives the last due date, or the email if that is later. */
 const graceSeconds = 14 * 86_400;

@@ -11,20 +11,22 @@ import {
   type TaskRow,
   type Work,
 } from "#functions/who-may-act/asked/task.rules.ts";
-import type { MailRecord } from "#schemas/messaging/mail.ts";
+import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { formatRowCount, rowTitle } from "../row-text.rules.ts";
 
 /** What a daily digest says. */
 export type DailyDigest = {
-  /** The number of rows on the person's home page. */
-  readonly rowCount: number;
+  /** The rows of the person's home page. */
+  readonly allRows: readonly TaskRow[];
   /** All that wait, earliest due date first. */
   readonly reviews: readonly Task[];
   readonly returned: readonly Task[];
   /** Those among them that are new or have had a reminder fall due. */
   readonly dossiers: readonly Task[];
+  /** The reviews that are new. */
+  readonly arrivals: readonly Task[];
   /** The other rows with news. */
   readonly rows: readonly TaskRow[];
 };
@@ -56,7 +58,7 @@ export function selectDailyDigest(
   // A return has its own email, which a new holder or a new address never got.
   const dossiers = [...reviews.filter(hasNews), ...returned.filter((task) => last.at === "" || hasNews(task))];
   const rows = allRows
-    .filter(({ kind }) => kind !== "review" && kind !== "revision")
+    .filter((row) => !isDossierWork(row))
     .flatMap((row) => {
       if (!row.group) return row.tasks.some(hasNews) ? [row] : [];
       // Once part of a group has passed on, somebody else is reminded of the whole.
@@ -65,10 +67,47 @@ export function selectDailyDigest(
       return hasNews(dueFirst) ? [{ ...row, deadline: dueFirst.deadline }] : [];
     });
   if (dossiers.length + rows.length === 0) return undefined;
-  return { rowCount: allRows.length, reviews, returned, dossiers, rows };
+
+  const arrivals = reviews.filter(({ deadline, since }) => isNews(deadline?.askedAt ?? since, last));
+  return { allRows, reviews, returned, dossiers, arrivals, rows };
 }
 
-export const nominationLabel = ({ subject: { name, award, amends } }: Work): string =>
+/** Such work is listed by dossier, and all other work as on the home page. */
+export const isDossierWork = ({ kind }: Work): boolean => kind === "review" || kind === "revision";
+
+/** The work that an email lists. Tasks with `news` are the last to be cut. */
+export type TaskList = Pick<DailyDigest, "arrivals"> & {
+  readonly rows: readonly TaskRow[];
+  readonly news: readonly Task[];
+};
+
+/** Adds to a digest's news the work that held emails ask for, and older work that is worth a row. */
+export function selectTaskList(digest: DailyDigest, requests: readonly Mail[], now: Instant): TaskList {
+  const { allRows, dossiers, arrivals } = digest;
+  const asked = allRows
+    .flatMap(({ tasks }) => tasks)
+    .filter((task) => mayBeListed(task) && requests.some((request) => isAskedBy(task, request)));
+  const news = [...dossiers, ...digest.rows.flatMap(({ tasks }) => tasks), ...asked];
+
+  const rows = allRows.filter(({ tasks }) =>
+    tasks.some((task) => news.includes(task) || isListedWithoutNews(task, now)),
+  );
+  return { rows, news, arrivals };
+}
+
+export const isAskedBy = ({ subject, nomination, kind }: Work, { taskSubjectId }: Mail): boolean =>
+  taskSubjectId === ((kind === "draft" ? nomination?.listId : undefined) ?? subject.id);
+
+/** A ballot remains a task after it is cast, and checking would reveal who has voted. */
+const mayBeListed = ({ kind, deadline, isOptional }: Work): boolean =>
+  kind !== "ballot" && deadline !== undefined && !isOptional;
+
+function isListedWithoutNews(work: Work, now: Instant): boolean {
+  const hasOwnEmails = work.digest === "never";
+  return mayBeListed(work) && (!hasOwnEmails || urgencyForDueDate(dueOf(work), now) !== "open");
+}
+
+const nominationLabel = ({ subject: { name, award, amends } }: Work): string =>
   award === undefined ? name : `${name}, ${decisionLabel({ award, amends }, "vi")}`;
 
 export function describeRow(row: TaskRow, now: Instant): string {
@@ -81,7 +120,7 @@ export function describeRow(row: TaskRow, now: Instant): string {
   return line ?? `${rowTitle(row, "vi")}${due}`;
 }
 
-/** What a digest's subject, first sentence and first button are about. */
+/** What a digest's subject is about. */
 export type DigestTopic =
   | { readonly kind: "review" | "revision"; readonly dossiers: readonly Task[] }
   | { readonly kind: "row"; readonly row: TaskRow };
@@ -104,7 +143,7 @@ export function formatTopic(topic: DigestTopic, now: Instant): string {
   return `${topic.kind === "review" ? "Cần ý kiến" : "Cần bổ sung hồ sơ"}, ${summarise(topic.dossiers, now)}`;
 }
 
-export const urgencies = ["late", "due", "open"] as const;
+const urgencies = ["late", "due", "open"] as const;
 
 /** Names one dossier with its deadline, or counts several with the earliest deadline. */
 export function summarise(waiting: readonly ListedWork[], now: Instant): string {
@@ -118,7 +157,3 @@ export function summarise(waiting: readonly ListedWork[], now: Instant): string 
 
 export const countDossiers = (waiting: readonly ListedWork[]): string =>
   waiting[0]?.total?.toString() ?? `${waiting.some(({ hasMore }) => hasMore) ? "hơn " : ""}${waiting.length}`;
-
-/** Part of a cut list has no known size. */
-export const countOthers = (others: readonly ListedWork[]): string =>
-  others.some(({ hasMore }) => hasMore) ? "những" : String(others.length);

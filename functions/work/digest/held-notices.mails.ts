@@ -1,26 +1,11 @@
-import { greet } from "#functions/platform/mails/envelope.mails.ts";
-import { type MailBlock, renderMailBody } from "#functions/platform/mails/mail-body.ts";
-import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
+import { amendmentMessages } from "#functions/decisions/record/amendment.mails.ts";
+import { isMovedNotice } from "#functions/nominations/dossier/notices.mails.ts";
+import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
-import { type Mail, type MailKind, NoticeOutcome } from "#schemas/messaging/mail.ts";
-import { NominationEnding } from "#schemas/nominations/nomination.ts";
+import { type Mail, NoticeOutcome } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
-
-export type DailyDigestDetail = {
-  /** Which held emails are quoted in full. `single`: the only one of its kind. */
-  readonly quotes: "all" | "single" | "none";
-  readonly hasWholeSummaries: boolean;
-  readonly maxNames: number;
-};
-
-/** A digest takes the first of these with which it is short enough. */
-export const dailyDigestDetails: readonly DailyDigestDetail[] = [
-  { quotes: "all", hasWholeSummaries: true, maxNames: 10 },
-  { quotes: "single", hasWholeSummaries: true, maxNames: 10 },
-  { quotes: "none", hasWholeSummaries: true, maxNames: 10 },
-  { quotes: "none", hasWholeSummaries: true, maxNames: 5 },
-  ...[5, 3, 1].map((maxNames) => ({ quotes: "none", hasWholeSummaries: false, maxNames }) as const),
-];
+import type { DigestPart, DigestRow } from "./row-lists.mails.ts";
+import { findButtonPath, isForReaderWithoutAccount, readSummary } from "./stored-notice.rules.ts";
 
 const outcomeLabels: Readonly<Record<NoticeOutcome, string>> = {
   awarded: "được khen thưởng",
@@ -32,106 +17,73 @@ const outcomeLabels: Readonly<Record<NoticeOutcome, string>> = {
 export const sortNotices = (held: readonly Mail[]): Mail[] =>
   [...NoticeOutcome.options, undefined].flatMap((outcome) => held.filter(({ result }) => result?.outcome === outcome));
 
-/** "3 được khen thưởng, 1 không được chọn". A reviewer who also wrote a dossier hears of it twice, so this counts ids. */
-export const formatResultTotals = (held: readonly Mail[]): string =>
-  NoticeOutcome.options
-    .flatMap((outcome) => {
-      const { size } = new Set(held.flatMap(({ result }) => (result?.outcome === outcome ? result.nominationIds : [])));
-      return size === 0 ? [] : [`${size} ${outcomeLabels[outcome]}`];
-    })
-    .join(", ");
+/** Of a request and its reminders, only the last is told. */
+export const dropRepeatedRequests = (held: readonly Mail[]): Mail[] => [
+  ...new Map(held.map((mail) => [mail.taskSubjectId ? `${mail.kind} ${mail.taskSubjectId}` : mail, mail])).values(),
+];
 
-/** Joins several awards into one email, and shortens the other emails as far as `detail` asks. */
-export function summariseNotices(held: readonly Mail[], detail: DailyDigestDetail, publicUrl: string): readonly Mail[] {
-  const first = held.find(({ grant }) => grant);
-  const grants = held.flatMap(({ grant }) => grant ?? []);
-  if (!first || grants.length === 1) return summariseByKind(held, detail, publicUrl);
-  const body = renderMailBody([
-    greet(first.to),
-    { kind: "paragraph", text: "Xin chúc mừng! Các quyết định khen thưởng dưới đây đã được ban hành." },
-    ...[...Map.groupBy(grants, ({ title }) => title)].flatMap(([title, ofAward]): MailBlock[] => [
-      { kind: "paragraph", text: `${title}:` },
-      {
-        kind: "list",
-        items: abridgeList(
-          ofAward.map(({ awardee }) => awardee),
-          "vi",
-          detail.maxNames,
-        ),
-      },
-    ]),
-    { kind: "button", label: "Xem kết quả và tải bản in", url: publicUrl + routes.home() },
-  ]);
-  const others = summariseByKind(
-    held.filter(({ grant }) => !grant),
-    detail,
-    publicUrl,
-  );
-  return [{ ...first, ...body, subject: "Đã có quyết định khen thưởng" }, ...others];
-}
-
-/** Replaces the held emails of each kind by one, with a count, the first names and a link. */
-function summariseByKind(held: readonly Mail[], detail: DailyDigestDetail, publicUrl: string): readonly Mail[] {
-  if (detail.quotes === "all") return held;
-  return [...Map.groupBy(held, ({ kind }) => kind).values()].flatMap((mails) => {
-    const [first] = mails;
-    if (!first || (detail.quotes === "single" && mails.length === 1)) return mails;
-    // Most subjects read "topic: name".
-    const [topic = ""] = first.subject.split(": ");
-    const isOneTopic = mails.every(({ subject }) => subject.startsWith(`${topic}: `));
-    const lines = mails.map(({ subject, summary }) => {
-      const name = isOneTopic ? subject.slice(`${topic}: `.length) : subject;
-      const parts = summary?.split("\n", detail.hasWholeSummaries ? undefined : 1);
-      return parts ? `${name}. ${parts.join(" ")}` : name;
-    });
-
-    const generalTopic = first.result ? "Kết quả khen thưởng" : "Thông báo";
-    return {
-      ...first,
-      subject: `${isOneTopic ? topic : generalTopic} (${mails.length} tin)`,
-      ...renderMailBody([
-        greet(first.to),
-        { kind: "list", items: abridgeList(lines, "vi", detail.maxNames) },
-        ...buildButtons(first.kind, mails, detail, publicUrl),
-      ]),
-    };
+/** Such as "3 được khen thưởng". A reviewer who also wrote a dossier hears of it twice, so this counts ids. */
+export const listResultTotals = (held: readonly Mail[]): string[] =>
+  NoticeOutcome.options.flatMap((outcome) => {
+    const { size } = new Set(held.flatMap(({ result }) => (result?.outcome === outcome ? result.nominationIds : [])));
+    return size === 0 ? [] : [`${size} ${outcomeLabels[outcome]}`];
   });
+
+/** Further awards are rows among the other news, because a section never shrinks to nothing. */
+const maxAwardSections = 5;
+
+/** Lists each award with its people, and then the other news. After tasks, the email already has its one button. */
+export function buildNoticeParts(
+  notices: readonly Mail[],
+  publicUrl: string,
+  { followsTasks }: { readonly followsTasks: boolean },
+): DigestPart[] {
+  const titles = [...new Set(notices.flatMap(({ grant }) => grant?.title ?? []))].slice(0, maxAwardSections);
+  const others = notices.filter(({ grant }) => !grant || !titles.includes(grant.title));
+  const restUrl = notices.some(isForReaderWithoutAccount) ? undefined : publicUrl + routes.home();
+
+  const heading: MailBlock = { kind: "heading", text: titles.length > 0 ? "Tin khác" : "Tin mới" };
+  const news: DigestPart = {
+    kind: "section",
+    heading: followsTasks || titles.length > 0 ? [heading] : [],
+    rows: others.map((notice) => buildNoticeRow(notice, publicUrl)),
+    noun: "tin",
+    restUrl,
+  };
+  if (titles.length === 0) return [news];
+
+  const awards = titles.map((title): DigestPart => ({
+    kind: "section",
+    heading: [paragraph(title)],
+    rows: notices.flatMap((notice) =>
+      notice.grant?.title === title
+        ? { ...buildNoticeRow(notice, publicUrl), name: notice.grant.awardee, detail: undefined }
+        : [],
+    ),
+    noun: "trường hợp",
+  }));
+  const button: MailBlock = { kind: "wide-button", label: "Xem kết quả và tải bản in", url: publicUrl + routes.home() };
+  return [{ kind: "heading", text: "Xin chúc mừng" }, ...awards, ...(followsTasks ? [] : [button]), news];
 }
 
-export const findButtonUrl = ({ text }: Mail, publicUrl: string): string | undefined =>
-  text.split("\n").findLast((line) => line.startsWith(`${publicUrl}/`));
+export function buildNoticeRow(notice: Mail, publicUrl: string): DigestRow {
+  const essentialList = findEssentialList(notice);
+  return {
+    list: essentialList ?? notice.kind,
+    name: notice.rowName ?? notice.subject,
+    detail: readSummary(notice),
+    names: notice.names,
+    url: publicUrl + (findButtonPath(notice) ?? routes.home()),
+    size: 1,
+    hasNews: true,
+    isEssential: essentialList !== undefined,
+  };
+}
 
-/** Leads to the emails' common page, or else to the list that holds their pages. */
-function buildButtons(
-  kind: MailKind,
-  mails: readonly Mail[],
-  { maxNames }: DailyDigestDetail,
-  publicUrl: string,
-): MailBlock[] {
-  const urls = mails.map((mail) => findButtonUrl(mail, publicUrl));
-  const commonUrl = new Set(urls).size === 1 ? urls[0] : undefined;
+function findEssentialList(notice: Mail): string | undefined {
+  if (isMovedNotice(notice)) return "moved";
+  if (isForReaderWithoutAccount(notice)) return "deputy";
 
-  // No page lists a province's decisions, so each keeps its own link.
-  if (kind === "province-awarded")
-    return mails.slice(0, maxNames).map(({ subject }, index) => ({
-      kind: "button",
-      label: `Xem kết quả: ${subject.split(": ")[0]}`,
-      url: urls[index] ?? publicUrl,
-    }));
-
-  const opensResults = urls.some((url) => url?.startsWith(publicUrl + routes.sessions()));
-  if (kind === "result-told" && opensResults)
-    return [{ kind: "button", label: "Xem kết quả", url: commonUrl ?? publicUrl + routes.sessions() }];
-
-  // A deputy has no account, and this page needs none.
-  if (kind === "result-told")
-    return [
-      { kind: "button", label: "Kiểm tra phiếu bằng mã biên nhận", url: commonUrl ?? publicUrl + routes.receipts() },
-    ];
-
-  const isAboutOwnDossiers =
-    NominationEnding.safeParse(kind).success && urls.some((url) => url?.startsWith(publicUrl + routes.nominations()));
-  const otherList = kind === "session-announced" ? routes.sessions() : routes.home();
-  const list = isAboutOwnDossiers ? routes.nominations() : otherList;
-  return [{ kind: "button", label: "Xem đầy đủ", url: commonUrl ?? publicUrl + list }];
+  const isRevocation = notice.kind === "amended" && notice.subject.startsWith(amendmentMessages.subjects.revoke(""));
+  return isRevocation || notice.kind === "award-lost" ? "award-lost" : undefined;
 }

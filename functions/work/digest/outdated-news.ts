@@ -9,14 +9,14 @@ import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { findButtonUrl } from "./held-notices.mails.ts";
+import { findButtonPath } from "./stored-notice.rules.ts";
 
 /** The page that an email's button opens. */
 type Target =
   | { readonly page: "earlier-award" | "nomination" | "session"; readonly id: string }
   | { readonly page: "awardees-sheet" | "desk" | "other" };
 
-type NewsDeps = Pick<Deps, "clock" | "nominations" | "publicUrl" | "registry" | "taskSources">;
+type NewsDeps = Pick<Deps, "clock" | "nominations" | "registry" | "taskSources">;
 
 /** Selects the held emails that are for a seat which was left, or whose news was undone or answered since. */
 export async function selectOutdatedNews(
@@ -44,7 +44,7 @@ function selectMovedBack(held: readonly MailRecord[], rows: readonly TaskRow[]):
 async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
   if (!mail) return true;
 
-  const target = parseTarget(mail, deps.publicUrl);
+  const target = parseTarget(mail);
   if (target.page === "nomination") return isNominationCurrent(deps, viewer, target.id, mail);
   if (target.page === "session") return isSessionCurrent(deps, viewer, target.id);
   if (target.page === "earlier-award") return isEntryCurrent(deps, viewer, target.id, mail);
@@ -90,8 +90,8 @@ async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail: 
 
 // A stored email has no field for what it is about, so the functions below read its button and its id.
 
-function parseTarget(mail: Mail, publicUrl: string): Target {
-  const path = findButtonUrl(mail, publicUrl)?.slice(publicUrl.length) ?? "";
+function parseTarget(mail: Mail): Target {
+  const path = findButtonPath(mail) ?? "";
   // A viewer who may read one of the notice's dossiers may also open its decision in the register.
   const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail.result?.nominationIds[0] : undefined;
   if (awardeeId !== undefined) return { page: "nomination", id: awardeeId };

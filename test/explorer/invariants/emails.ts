@@ -83,7 +83,8 @@ async function checkLinks(world: World, { to, subject, links }: Email, kind: str
 
 /** A person who is reminded of work has a task on their home page. */
 async function checkReminder(world: World, { to, subject, text }: Email, kind: string) {
-  const isReminder = /^(draft-|ballot-)?reminder$/.test(kind) || /có [1-9]\d* việc/.test(text);
+  const isReminder =
+    /^(draft-|ballot-)?reminder$/.test(kind) || /^(Hơn )?\d+ (việc cần làm|hồ sơ chờ ý kiến)/mu.test(text);
   const person = isReminder ? findByAddress(world, to) : undefined;
   const browser = person && (await world.browsers.signIn(person));
   if (browser && (await openHome(world, browser)).tasks.length === 0)

@@ -128,7 +128,7 @@ it("keeps a nomination on the overdue list when its workflow extends the deadlin
   await sweepAt("2022-10-18T03:00:00.000Z");
   expect(await renderBoard()).toContain("Tỉnh chưa thẩm định");
   const digest = deps.mails.findLast(({ to }) => to.personId === "desk")?.text ?? "";
-  expect(digest).toContain("HTX Pô Kô (Tỉnh chưa thẩm định)");
+  expect(digest).toMatch(/HTX Pô Kô\s+Đôn đốc.*\s+Tỉnh chưa thẩm định/u);
 });
 
 describe("a decision that has not been drafted", () => {

@@ -361,12 +361,12 @@ describe("the home page", () => {
     expect(await deps.rows(id)).not.toContain("Thẩm định: HTX Số 1");
   });
 
-  it("has as many rows as the daily digest counts", async () => {
+  it("also counts distant work with emails of its own, which the daily digest leaves out", async () => {
     await deps.waitAt(1, "province-review");
     await deps.applyToJoin(1);
     await sendDailyDigestNow(deps, signedInAs("lan").person);
     expect((await deps.home("lan")).headings[0]).toBe("2 việc chờ ông/bà");
-    expect(deps.mails.at(-1)?.text).toContain("2 việc chờ ông/bà");
+    expect(deps.mails.at(-1)?.text).toContain("1 hồ sơ chờ ý kiến");
   });
 });
 

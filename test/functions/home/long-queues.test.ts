@@ -36,7 +36,7 @@ it("counts every review on the home page and the board, without a sweep", async 
   await storeMany(75, "province-review");
   expect(await deps.rows("lan")).toContain("Thẩm định: 75 hồ sơ");
   await sendDailyDigestNow(deps, signedInAs("lan").person);
-  expect(deps.mails.at(-1)?.text).toMatch(/Có 75 hồ sơ.*và những hồ sơ khác/su);
+  expect(deps.mails.at(-1)?.text).toMatch(/75 hồ sơ.*và những hồ sơ khác/su);
   expect(await readBoard()).toMatch(/75\s*Tỉnh thẩm định.*Đúng hạn: 1 nơi, 75 hồ sơ/su);
   expect(await readBoard("holder=reviewer@lm-kon-tum")).toContain("75 hồ sơ đang xét, dưới đây là 50");
   deps.setNow("2022-10-24T03:00:00.000Z");

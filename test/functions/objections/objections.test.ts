@@ -196,7 +196,7 @@ describe("an objection", () => {
     const remind = async (day: number) => {
       deps.setNow(`2022-10-${day}T02:00:00.000Z`);
       await sweepDeadlines(deps);
-      return mailsOfKind("daily").filter(({ text }) => text.includes("Trả lời ý kiến phản đối: 1 hồ sơ")).length;
+      return mailsOfKind("daily").filter(({ text }) => text.includes("Trả lời ý kiến phản đối")).length;
     };
     expect([await remind(11), await remind(12), await remind(13), await remind(14)]).toEqual([1, 2, 2, 3]);
     await answer({ shown: "1", finding: "vague" });

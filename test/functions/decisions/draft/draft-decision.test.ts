@@ -56,7 +56,7 @@ describe("drafting a decision at the desk", () => {
     const waiting = { due: "2022-11-30T16:59:59.999Z" };
     for (const nomination of [await deps.nominate(waiting), await deps.nominate(waiting)]) await open(nomination);
     expect(dailyMails().map(({ to }) => to.personId)).toEqual(["desk"]);
-    expect(dailyMails()[0]?.text).toMatch(/https:\/\/suyton\.example\/decisions\?season=dot-xuat\s[^]*có 1 việc/u);
+    expect(dailyMails()[0]?.text).toMatch(/1 việc cần làm[^]*https:\/\/suyton\.example\/decisions\?season=dot-xuat$/u);
   });
 
   it("lists waiting nominations by award and drafts once even if the form is resubmitted", async () => {

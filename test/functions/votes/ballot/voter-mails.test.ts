@@ -36,5 +36,5 @@ it.each([
   ["a voter", buildVoterResultMail(announced, voter, url, { isSeated: true, hasLiveLink: true })],
   ["the opener", buildOpenerResultMail(announced, voter, url)],
 ])("tells %s how many were chosen, and who, before any button", (_name, mail) => {
-  expect(unwrap(mail)).toMatch(/^Kính gửi [^,]+, Được chọn: 1 trên 1 đối tượng\.[^:]+ - HTX Mẫu: .+ https:/u);
+  expect(unwrap(mail)).toMatch(/^Kính gửi [^,]+, Được chọn: 1 trên 1 đối tượng\.[^:]+ Được chọn: - HTX Mẫu .+ https:/u);
 });

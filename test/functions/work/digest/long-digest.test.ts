@@ -1,46 +1,31 @@
 import { expect, it } from "vitest";
-import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
-import { renderMailBody, withMailLayout } from "#functions/platform/mails/mail-body.ts";
+import { renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { buildVoterResultMail } from "#functions/votes/results/results.mails.ts";
-import { buildDailyDigestMail } from "#functions/work/digest/daily-digest.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aCandidate, aSession, aVoter } from "#test/support/a-session.ts";
+import { countWords, digestOf, listRowNames, publicUrl, to } from "./sample-digests.ts";
 
-const publicUrl = "https://suyton.example";
-const now = "2022-10-11T01:00:00.000Z";
-const to = { id: "hoa", name: "Lê Thị Hoa", email: "hoa@mau.example" };
 const longName = (number: number) => `Hợp tác xã dịch vụ nông nghiệp tổng hợp số ${number}`;
-const countWords = (mail: Mail) =>
-  `${mail.subject} ${withMailLayout(mail, "024 0000 0000", publicUrl).text}`.split(/\s+/u).length;
 
-const notices = (kind: Mail["kind"], length: number) =>
-  Array.from({ length }, (_, index) =>
-    buildPendingMailRecord(
-      {
-        id: `${kind}-${index}`,
-        kind,
-        to: { ...to, personId: to.id },
-        subject: `Kết quả: ${longName(index)}`,
-        about: [],
-        ...renderMailBody([
-          { kind: "paragraph", text: "Kính gửi," },
-          { kind: "paragraph", text: `Toàn văn ${kind}. ${"chữ ".repeat(80)}` },
-          { kind: "button", label: "Xem", url: `${publicUrl}/nominations/${index}` },
-        ]),
-      },
-      now,
-    ),
-  );
-const digestOf = (...held: ReturnType<typeof notices>[]) =>
-  buildDailyDigestMail({ id: "daily-hoa", to, publicUrl, now }, undefined, held.flat())!;
+const notices = (kind: Mail["kind"], length: number, words = 80) =>
+  Array.from({ length }, (_, index) => ({
+    id: `${kind}-${index}`,
+    kind,
+    to: { ...to, personId: to.id },
+    subject: `Kết quả: ${longName(index)}`,
+    about: [],
+    ...renderMailBody([
+      { kind: "paragraph", text: "Kính gửi," },
+      { kind: "paragraph", text: `Toàn văn ${kind}. ${"chữ ".repeat(words)}` },
+      { kind: "button", label: "Xem", url: `${publicUrl}/nominations/${index}` },
+    ]),
+  }));
 
-it("quotes a few notices, and summarises many with a count, ten names and one link", () => {
-  expect(digestOf(notices("decided", 3)).text.match(/Toàn văn/gu)).toHaveLength(3);
-  const { subject, text } = digestOf(notices("decided", 419), notices("amended", 1));
-  expect(subject).toContain("Kết quả (419 tin)");
-  expect(text).toContain(`số 9\n- và 409 trường hợp khác\n\nXem đầy đủ:\n${publicUrl}/nominations\n`);
-  expect(text).toContain("Toàn văn amended");
+it("names ten notices of a kind and counts the rest, so that they hide no other kind", () => {
+  const mail = digestOf([...notices("decided", 419, 10), ...notices("amended", 1)]);
+  expect(listRowNames(mail)).toHaveLength(11);
+  expect(mail.text).toMatch(/420 tin mới.*Toàn văn amended.*và 409 tin khác/su);
 });
 
 it("stays within 600 words with many notices of many kinds", () => {
@@ -54,7 +39,7 @@ it("stays within 600 words with many notices of many kinds", () => {
     "proposed",
     "draft-reminder",
   ] as const;
-  expect(countWords(digestOf(...kinds.map((kind) => notices(kind, 100))))).toBeLessThanOrEqual(600);
+  expect(countWords(digestOf(kinds.flatMap((kind) => notices(kind, 100))))).toBeLessThanOrEqual(600);
 });
 
 it.each([
@@ -77,7 +62,7 @@ it.each([
     isSeated: true,
     hasLiveLink: true,
   });
-  const digest = digestOf(Array.from({ length: 4 }, () => buildPendingMailRecord(mail, now)));
+  const digest = digestOf(Array.from({ length: 4 }, () => mail));
   expect(digest.text.match(outcome)).toHaveLength(4);
   expect(countWords(digest)).toBeLessThanOrEqual(600);
 });

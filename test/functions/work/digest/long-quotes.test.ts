@@ -2,18 +2,14 @@ import { expect, it } from "vitest";
 import { factsAnsweredMail } from "#functions/nominations/achievement-report/assisted-writing/confirm.mails.ts";
 import { questionAnsweredMail } from "#functions/nominations/questions/questions.mails.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
-import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
 import { buildMeetingResultMail } from "#functions/votes/bloc-meeting/bloc-meeting.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
+import { countWords, publicUrl, to } from "./sample-digests.ts";
 
-const publicUrl = "https://suyton.example";
-const to = { id: "hoa", name: "Lê Thị Hoa", email: "hoa@mau.example" };
 const nomination = aNominationInStage("2022-10-11T01:00:00.000Z", ["appraisal"], {});
 const facts = { nomination, season: { name: "Năm 2022" }, to, publicUrl };
-const countWords = (mail: Mail) =>
-  `${mail.subject} ${withMailLayout(mail, "024 0000 0000", publicUrl).text}`.split(/\s+/u).length;
 
 const answerMail = (question: string, answer: string) =>
   questionAnsweredMail(facts, {

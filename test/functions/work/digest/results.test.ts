@@ -1,24 +1,19 @@
 import { expect, it, onTestFinished } from "vitest";
-import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { buildProvinceNotice } from "#functions/decisions/issue/province-notice.mails.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
-import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
+import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { buildBallotReceiptMail } from "#functions/votes/ballot/ballot.mails.ts";
-import { buildDailyDigestMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { Decision } from "#schemas/decision.ts";
-import type { Mail } from "#schemas/messaging/mail.ts";
 import type { NominationEnding } from "#schemas/nominations/nomination.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { anId, aSession, aVoter } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
+import { countWords, digestOf, layOut, listRowNames, now, numbers, publicUrl, to } from "./sample-digests.ts";
+import { aDecidedSession, buildSampleNotices } from "./sample-notices.ts";
 
-const publicUrl = "https://suyton.example";
-const now = "2022-10-11T01:00:00.000Z";
-const to = { id: "hoa", name: "Lê Thị Hoa", email: "hoa@mau.example" };
 const season = { name: "Khen thưởng sáu tháng đầu năm 2022" };
-const numbers = (length: number, from = 1) => Array.from({ length }, (_, index) => from + index);
 const aNominee = (number: number) =>
   ({ kind: "individual", name: `Nguyễn Thị Thu Hà ${number}`, organisationId: "htx-po-ko" }) as const;
 const contextOf = (number: number) => ({
@@ -48,19 +43,11 @@ function provinceNotice(number: number, listed: readonly number[]) {
   const cited = `0${number}/QĐ-LMHTXVN`;
   return buildProvinceNotice({ decision, season, to, awardees, number: cited, allianceId: "lm-kon-tum" }, publicUrl);
 }
-const digestOf = (held: readonly Mail[]) =>
-  buildDailyDigestMail(
-    { id: "daily-hoa", to, publicUrl, now },
-    undefined,
-    held.map((mail) => buildPendingMailRecord(mail, now)),
-  )!;
-const countWords = (mail: Mail) =>
-  `${mail.subject} ${withMailLayout(mail, "024 0000 0000", publicUrl).text}`.split(/\s+/u).length;
 
 it("tells three awards before an earlier refusal, and gives the totals in the subject", () => {
   const { subject, text } = digestOf([ended("not-chosen")(4), ...numbers(3).map(ended("decided"))]);
   expect(subject).toBe("Kết quả khen thưởng: 3 được khen thưởng, 1 không được chọn");
-  expect(text.match(/(?<=^- .*Hà |^Kết quả bình xét.* )\d$/gmu)).toEqual(["1", "2", "3", "4"]);
+  expect(text.match(/(?<=^- .*Hà )\d$/gmu)).toEqual(["1", "2", "3", "4"]);
 });
 
 it("names each award once, with its people and one button", () => {
@@ -70,7 +57,7 @@ it("names each award once, with its people and one button", () => {
     return nominationEndedMail({ ...context, nomination }, "decided", "");
   };
   const { text } = digestOf([medal(1), ended("decided")(2), medal(3), medal(4), ended("decided")(5)]);
-  expect(text.match(/\d+\/QĐ|Hà \d|https:\S+/gu)).toEqual([
+  expect(text.match(/\d+\/QĐ|Hà \d|(?<=:\n)https:\S+/gu)).toEqual([
     "06/QĐ",
     "Hà 1",
     "Hà 3",
@@ -130,16 +117,28 @@ it("tells the province of a dossier that was not chosen, without the reason", as
   ]);
 });
 
-it("puts a return's reason above its button, and the dossier's facts below", () => {
+it("puts a return's reason in the box above its button, and the dossier's facts below", () => {
   const context = contextOf(1);
   const nomination = {
     ...context.nomination,
     state: "returned" as const,
     returnReasons: [{ reason: "Thiếu số liệu." }],
   };
-  expect(returnedMail({ ...context, nomination }, 1).text).toMatch(
-    /Thiếu số liệu\.\n\nMở hồ sơ để bổ sung:\n\S+\n\n(?:Mã hồ sơ|Đối tượng đề nghị): /u,
-  );
+  const { text, html } = returnedMail({ ...context, nomination }, 1);
+  expect(text).toMatch(/Thiếu số liệu\.\n\nMở hồ sơ để bổ sung:\n\S+\n\n- Nguyễn Thị Thu Hà 1/u);
+  expect(html.match(/(?<=font-weight:bold">)[^<]+/gu)).toEqual(["Nội dung khai: Thiếu số liệu."]);
+});
+
+it("names an invitation's award once, and each nominee above her unit", () => {
+  const { text } = buildBallotInvitationMail(aDecidedSession(), aVoter(1), publicUrl);
+  expect(text.match(/Bằng khen/gu)).toHaveLength(1);
+  expect(text).toContain("- Phạm Quốc Dũng\n  Thủ kho · HTX Nam Yang · ");
+});
+
+it("groups a session's nominees by outcome", () => {
+  const mail = buildSampleNotices()["result voter"];
+  expect(listRowNames(mail)).toEqual(["Trần Văn Bình", "Võ Thị Lan", "HTX Số 1"]);
+  expect(mail.text).toContain("Không được chọn:\n\n- HTX Số 1\n  Không đạt: 0/5");
 });
 
 it("keeps a receipt's code above its button", () => {
@@ -153,6 +152,6 @@ it.each([
 ])("says in the headline who won %s", (award, name) => {
   const context = contextOf(1);
   const mail = nominationEndedMail({ ...context, nomination: { ...context.nomination, award } }, "decided", "");
-  const { html } = withMailLayout(digestOf([mail]), "024 0000 0000", publicUrl);
+  const { html } = layOut(digestOf([mail]));
   expect(/<h1[^>]*>(.*?)</u.exec(html)?.[1]).toBe(`Nguyễn Thị Thu Hà 1 được tặng ${name}`);
 });

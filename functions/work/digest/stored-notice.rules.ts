@@ -1,0 +1,27 @@
+import type { Mail } from "#schemas/messaging/mail.ts";
+import { routes } from "#schemas/routes/routes.ts";
+
+/** Drops the origin, because the site's address may have changed since the email was held. */
+export const findButtonPath = ({ text }: Mail): string | undefined =>
+  [...text.matchAll(/^https?:\/\/[^/\s]+(\/\S*)$/gmu)].at(-1)?.[1];
+
+/** A deputy's result leads to the only page that she can open. */
+export const isForReaderWithoutAccount = (mail: Mail): boolean =>
+  findButtonPath(mail)?.startsWith(routes.receipts()) === true;
+
+/** Emails that were held before data format 16 may have no summary. Their opening and their reason serve instead. */
+export function readSummary(mail: Mail): string {
+  const { rowName, summary, text } = mail;
+  if (rowName !== undefined) return summary ?? "";
+
+  const [, opening = "", ...rest] = text.split("\n\n");
+  if (isForReaderWithoutAccount(mail))
+    return [opening, ...rest.filter((part) => part.startsWith("- "))].map(unwrap).join("\n");
+
+  // A reason may have paragraphs of its own, and runs up to the button.
+  const reason = /Lý\sdo[^:]{0,20}:.*?(?=\n\n[^\n]*:\nhttp|$)/su.exec(rest.join("\n\n"))?.[0].split("\n\n") ?? [];
+  return summary ?? [opening, ...reason].map(unwrap).join("\n");
+}
+
+/** Undoes the plain text's wrapping, but keeps each item of a list on its own line. */
+const unwrap = (text: string): string => text.replaceAll(/\n(?!- )\s*/gu, " ");

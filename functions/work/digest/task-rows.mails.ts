@@ -1,0 +1,98 @@
+import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
+import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
+import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
+import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
+import type { MailRow } from "#functions/platform/mails/mail-body.ts";
+import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
+import { isLate, sortByDeadline, type Task, type TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
+import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { findCause, rowTitle, shorten, subjectName } from "../row-text.rules.ts";
+import { isDossierWork, type TaskList } from "./daily-digest.rules.ts";
+import type { DigestRow } from "./row-lists.mails.ts";
+
+/** Builds a row for each dossier, people list and group of other work, earliest deadline first. */
+export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: string, now: Instant): DigestRow[] {
+  const dossiers = rows.filter(isDossierWork).flatMap(({ tasks }) => tasks);
+  const hasOlderDossiers = dossiers.some((task) => !arrivals.includes(task));
+  const entries = rows.flatMap((row) => (isDossierWork(row) ? splitByDossier(row) : row));
+
+  return sortByDeadline(entries).map((entry) => ({
+    ...(isDossierWork(entry) ? describeDossier(entry) : describeOtherWork(entry)),
+    url: publicUrl + findPath(entry),
+    deadline: describeDeadline(entry, now),
+    hasNews: entry.tasks.some((task) => news.includes(task)),
+    isNew: hasOlderDossiers && entry.tasks.some((task) => arrivals.includes(task)),
+  }));
+}
+
+const findListId = ({ nomination }: Task): string | undefined => nomination && submittedListId(nomination);
+
+/** A people list is answered together, so it stays one row. */
+function splitByDossier({ tasks, hasMore }: TaskRow): TaskRow[] {
+  const groups = Map.groupBy(sortByDeadline(tasks), (task) => findListId(task) ?? task.subject.id);
+  return [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => ({ ...first, hasMore, tasks: group })),
+  );
+}
+
+function describeDossier({ kind, subject, nomination, tasks, hasMore }: TaskRow): Omit<DigestRow, "hasNews"> {
+  const { name, award } = subject;
+  const [act] = workLabels.vi[kind];
+  const size = hasMore ? undefined : tasks.length;
+  const lapseDay = kind === "revision" && nomination ? findLapseDay(nomination) : undefined;
+  return {
+    list: kind,
+    size,
+    name: tasks.length > 1 ? nameAmong(nomination?.nominee.name ?? name, size, "người") : shorten(name),
+    detail: award === undefined ? act : `${act} · ${decisionCaption({ award }, "vi")}`,
+    notes: lapseDay ? [nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi"))] : [],
+  };
+}
+
+function describeOtherWork(row: TaskRow): Omit<DigestRow, "hasNews"> {
+  const { kind, tasks, hasMore, total, group, contacts = [] } = row;
+  const [act, noun] = workLabels.vi[kind];
+  const count = total ?? (hasMore ? undefined : tasks.length);
+  const names = sortByDeadline(tasks).map((task) => shorten(subjectName(task, "vi")));
+  const [first = ""] = names;
+
+  const causes = new Set(tasks.map((task) => findCause(task, "vi")));
+  const notes = [
+    count === 1 ? undefined : group?.name,
+    ...(causes.size === 1 ? causes : []),
+    ...contacts.map(({ name, phone, email }) => `${name}: ${phone ?? email}`),
+  ];
+  return {
+    list: "other",
+    size: 1,
+    ...(first === "" ? { name: rowTitle(row, "vi") } : { name: nameAmong(first, count, noun), detail: act, names }),
+    notes: notes.flatMap((note) => (note ? [note] : [])),
+    keepsDetails: true,
+  };
+}
+
+function nameAmong(first: string, count: number | undefined, noun: string): string {
+  if (count === 1) return first;
+  return `${first} và ${count === undefined ? "những" : count - 1} ${noun} khác`;
+}
+
+/** Other work that needs a personal link gets it from the home page. */
+function findPath(row: TaskRow): string {
+  if (row.kind !== "review" || !row.nomination) return row.href ?? routes.home();
+  return `${routes.reviewList(linkTokenPlaceholder)}/${findListId(row) ?? buildReviewPath(row.nomination)}`;
+}
+
+function describeDeadline(row: TaskRow, now: Instant): MailRow["deadline"] {
+  if (!row.deadline) return undefined;
+
+  const [day, today] = [toLocalDate(row.deadline.due), toLocalDate(now)];
+  const text = `hạn ${formatShortDate(day)}`;
+  const shortText = text.replace(`/${yearOf(today)}`, "");
+  if (isLate(row, now)) return { text, shortText, urgency: "late" };
+  return day === today ? { text, shortText: "hạn hôm nay", urgency: "today" } : { text, shortText };
+}

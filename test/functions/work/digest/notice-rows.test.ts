@@ -1,0 +1,84 @@
+import { expect, it } from "vitest";
+import { anId } from "#test/support/a-session.ts";
+import { aTask, digestOf, listRowNames, numbers, old, publicUrl, unwrap } from "./sample-digests.ts";
+import { buildSampleNotices, sampleReason } from "./sample-notices.ts";
+
+const notices = buildSampleNotices();
+const other = buildSampleNotices(2).withdrawn;
+const kinds = Object.keys(notices);
+
+it.each(kinds.filter((kind) => kind !== "result deputy"))("gives the notice “%s” a short row with its link", (kind) => {
+  const { rowName, summary, text } = notices[kind];
+  expect(summary.split(" Lý do:")[0].split(/\s+/u).length).toBeLessThanOrEqual(30);
+  expect(`${rowName} ${summary}`).not.toContain("undefined");
+
+  const mail = digestOf([notices[kind], other]);
+  expect(listRowNames(mail)).toContain(rowName);
+  expect(mail.text.split("\n")).toContain(/^https:\S+$/mu.exec(text)[0]);
+});
+
+it.each(kinds.filter((kind) => unwrap(notices[kind]).includes(sampleReason)))(
+  "keeps the reason of “%s”, also if an earlier release held it at another address",
+  (kind) => {
+    expect(digestOf([notices[kind], other]).html).toContain(sampleReason);
+
+    const { rowName: _rowName, summary: _summary, ...stored } = notices[kind];
+    const mail = digestOf([{ ...stored, text: stored.text.replaceAll(publicUrl, "http://cu.example:8080") }, other]);
+    expect(listRowNames(mail)).toContain(stored.subject);
+    expect(mail.html).toContain(sampleReason);
+    expect(mail.html).toContain(`href="${/^https:\S+$/mu.exec(stored.text)[0]}"`);
+  },
+);
+
+it("sends a lone notice whole, and no longer held", () => {
+  const mail = digestOf([notices.moved]);
+  expect(mail).toMatchObject({ kind: "daily", subject: notices.moved.subject, html: notices.moved.html });
+  expect(mail).not.toHaveProperty("mayWait");
+});
+
+it.each([
+  ["as its task", [aTask("draft", 1, { digest: "never" })], "Làm tiếp và nộp"],
+  ["in its own words, if it has no task", [], "Cần nộp hồ sơ"],
+])("lists a held request once among the tasks, %s", (_name, tasks, words) => {
+  const mail = digestOf([notices["draft incomplete"], notices["draft complete"]], [aTask("review", 3), ...tasks]);
+  expect(listRowNames(mail)).toEqual(["HTX Số 3", "HTX Số 1"]);
+  expect(mail.text).toContain("2 việc cần làm\n");
+  expect(mail.text).toContain(words);
+});
+
+it("tells a held request as a notice, and issues no link, if no work has news", () => {
+  const mail = digestOf([notices["draft complete"], other], [aTask("review", 3, old)]);
+  expect(listRowNames(mail)).toEqual(["HTX Số 1", "HTX Số 2"]);
+  expect(mail.link).toBeUndefined();
+});
+
+it.each(["moved", "voided", "amended revoke", "province revoke"])(
+  "keeps ten notices “%s” beyond the length limit",
+  (kind) => {
+    const reason = `${"chữ ".repeat(55)}cuối`;
+    const held = numbers(11).map((number) => buildSampleNotices(number, undefined, reason)[kind]);
+    const { text, html } = digestOf(
+      held,
+      numbers(30, 100).map((number) => aTask("review", number)),
+    );
+    for (const body of [text, html]) expect(body.match(/cuối/gu)).toHaveLength(10);
+    expect(html).toContain("và 1 tin khác");
+  },
+);
+
+it("never cuts the reason of a moved appraisal", () => {
+  const { moved } = buildSampleNotices(1, undefined, `${"chữ ".repeat(100)}cuối`);
+  for (const held of [[moved], [moved, other]]) expect(digestOf(held).html).toContain("chữ cuối.");
+});
+
+it("quotes a deputy's results whole, and links only the receipts", () => {
+  const { html } = digestOf(numbers(11).map(() => notices["result deputy"]));
+  expect(html.match(/Võ Thị Lan\. Đạt: 5\/5/gu)).toHaveLength(10);
+  expect(new Set(html.match(/(?<=href=")[^?"]+/gu))).toEqual(new Set([`${publicUrl}/receipts`]));
+});
+
+it("quotes the results that an earlier release held for a deputy", () => {
+  const text = `Kính gửi,\n\nĐã kiểm phiếu.\n\n- An: Được\n  chọn.\n- Bình: Chờ phiên sau.\n\nKiểm tra:\n${publicUrl}/receipts?session=${anId("s", 1)}`;
+  const stored = { ...notices["result deputy"], rowName: undefined, summary: "1/2 được chọn.", text };
+  expect(digestOf([stored, stored]).html).toContain("- An: Được chọn.<br>- Bình: Chờ phiên sau.");
+});
