@@ -165,8 +165,8 @@ it("revokes the rest, leaving nothing to print, correct or revoke", async () => 
   expect(linksOf(decisionPage).filter((href) => href.includes("/amend/"))).toEqual([]);
   await season.advanceTime(86_400_000);
   const mailText = (await fetchEmailsTo(season.url, tuoi.officer))
-    .map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/g, " "))
+    .map(({ text }) => text.replaceAll(/\s+/g, " "))
     .join(" ");
-  expect(mailText.split("Đã thu hồi khen thưởng: ")).toHaveLength(3);
+  expect(mailText.match(/Đã thu hồi, theo Quyết định/gu)).toHaveLength(2);
   for (const number of [1, 2, 3, 4]) await expectVerified(number);
 });

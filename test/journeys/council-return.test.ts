@@ -36,8 +36,8 @@ afterAll(() => cleanup.disposeAsync());
 it("emails the unit the three members' reason once, and names no part", async () => {
   const mails = await fetchEmailsTo(host.url, plan.officer.email);
   const returned = mails.filter(({ subject }) => subject.startsWith("Cần bổ sung hồ sơ"));
-  expect(returned.map(({ text }) => text.match(/^- .*/gmu))).toEqual([
-    ["- Biên bản bình xét chưa có chữ ký (chạy thử 123456)."],
+  expect(returned.map(({ text }) => text.match(/^Lý do.*/gmu))).toEqual([
+    ["Lý do trả lại: Biên bản bình xét chưa có chữ ký (chạy thử 123456)."],
   ]);
 });
 

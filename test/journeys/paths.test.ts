@@ -187,7 +187,7 @@ describe("a flag vote with one place fewer than nominees", () => {
     }
     expect((await eventKinds(last)).slice(-3)).toEqual(["stage-opened", "not-chosen", "closed"]);
     await season.advanceTime(day);
-    expect(await mailsAbout(last, "Đề nghị không được chọn")).not.toEqual([]);
+    expect(await mailsAbout(last, "không được chọn")).not.toEqual([]);
   });
 });
 

@@ -39,7 +39,7 @@ const mailsTo = async (address: string, containing: string) =>
     .map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/g, " "))
     .filter((text) => text.includes(containing));
 const count = async (address: string, containing: string) => (await mailsTo(address, containing)).length;
-const isNotice = (text: string) => text.includes("Đã chuyển nơi khác thẩm định");
+const isNotice = (text: string) => /Đã chuyển (nơi khác|cho [^.]+) thẩm định/u.test(text);
 const recordOf = async ({ id }: TestNomination) =>
   (await host.items("work")).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION");
 const answer = async (address: string, { name }: TestNomination, fields: Record<string, string>) => {
