@@ -37,7 +37,7 @@ export function aTask(kind: Task["kind"], number: number, fields: Partial<Task> 
 
 export function digestOf(held: readonly Mail[], tasks: readonly Task[] = []): Mail {
   const digest = selectDailyDigest(groupTasks(tasks, now), { at: "2022-10-10T01:00:00.000Z" }, now);
-  const records = held.map((mail) => buildPendingMailRecord(mail, now));
+  const records = held.map((mail) => buildPendingMailRecord({ ...mail }, now));
   return buildDailyDigestMail({ id: "daily-hoa", to, publicUrl, now }, digest, records)!;
 }
 

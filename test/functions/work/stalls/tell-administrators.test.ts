@@ -39,8 +39,11 @@ it("tells the administrator once of a vacant seat, in working hours, with its ol
       to: { personId: "admin" },
       mayWait: true,
       subject: expect.stringMatching(/^Hồ sơ vướng, cần người quản trị: .*Kon Tum$/u),
-      summary:
+      rowName: "5 hồ sơ đang vướng",
+      summary: "Cần gỡ vướng ở Liên minh HTX tỉnh Kon Tum. Nơi đang giữ chưa có ai phụ trách.",
+      html: expect.stringContaining(
         "Nơi đang giữ chưa có ai phụ trách. Hồ sơ đang chờ, sớm nhất từ 10/10/2022: HTX Số 1; HTX Số 2; HTX Số 3 và 2 trường hợp khác.",
+      ),
     },
   ]);
 });
