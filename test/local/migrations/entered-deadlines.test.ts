@@ -2,13 +2,12 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { type Host, startHost } from "#infra/local/host/host.ts";
-import { closeBrowsers, type Form, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { closeBrowsers, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { advanceClockTo } from "#infra/scenarios/demo/scenario.ts";
 import { Nomination } from "#schemas/nominations/nomination.ts";
 import { endOfDay } from "#schemas/values/dates.ts";
+import { advanceToNoon, enterDeadlineFromTomorrow } from "#test/journeys/deadline-steps.ts";
 import { postForm, waitForReviewUrl } from "#test/journeys/http-helpers.ts";
-import { accepted } from "#test/rehearsal/cases.ts";
 import { readRows, unpackOldFolder } from "./old-folder.ts";
 
 const returnedId = "n-yz926phiqzme88fl";
@@ -27,28 +26,13 @@ afterEach(async () => {
   await folder[Symbol.asyncDispose]();
 });
 
-const isRowForm = ({ fields }: Form) => fields.has("workingDays");
-
-async function enterFromTomorrow(wait: string, workingDays: string) {
-  const browser = await signedInBrowser(host.url, demoUsers.administrator);
-  const page = await browser.open(`/registry/law/deadline/${wait}`);
-  accepted(await browser.send(page, isRowForm, { workingDays, from: "11/10/2022", note: "Điều 12 Quy chế" }));
-}
-
-async function advanceToNoon(day: string) {
-  await host.settled();
-  await advanceClockTo(host.url, `${day}T12:00`);
-  await host.settled();
-  closeBrowsers();
-}
-
 const readNomination = (id: string) =>
   Nomination.parse(readRows(folder.data).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION"));
 
 it("keeps the dates of a waiting decision and a returned dossier", async () => {
-  await enterFromTomorrow("decision", "2");
-  await enterFromTomorrow("revision", "2");
-  await advanceToNoon("2022-10-11");
+  await enterDeadlineFromTomorrow(host, "decision", "2");
+  await enterDeadlineFromTomorrow(host, "revision", "2");
+  await advanceToNoon(host, "2022-10-11");
 
   const { stages } = (await (await fetch(`${host.url}/api/v1/awards`)).json()) as { stages: unknown[] };
   expect(stages.at(-1)).toMatchObject({ code: "decision", workingDays: 2 });
@@ -67,15 +51,15 @@ it("keeps the dates of a waiting decision and a returned dossier", async () => {
 it("lets a return under a shorter row lapse on its day, in an execution that was planned for longer", async () => {
   const { route, current, nominee } = readNomination(appraisedId);
   expect(route[current]?.secondsToAnswer).toBe(31 * 86_400);
-  await enterFromTomorrow("revision", "2");
-  await advanceToNoon("2022-10-11");
+  await enterDeadlineFromTomorrow(host, "revision", "2");
+  await advanceToNoon(host, "2022-10-11");
 
   const review = await waitForReviewUrl(host.url, demoUsers.desk, nominee.name);
   expect(await (await fetch(review)).text()).toContain("có 2 ngày làm việc để bổ sung");
   await postForm(review, { answer: "return", "fix-text": "yes", "why-text": "Thiếu số liệu năm 2021." });
 
-  await advanceToNoon("2022-11-03");
+  await advanceToNoon(host, "2022-11-03");
   expect(readNomination(appraisedId)).toMatchObject({ state: "returned", due: endOfDay("2022-10-13") });
-  await advanceToNoon("2022-11-04");
+  await advanceToNoon(host, "2022-11-04");
   expect(readNomination(appraisedId)).toMatchObject({ state: "closed", ending: "lapsed" });
 }, 180_000);
