@@ -13,12 +13,16 @@ import {
 } from "#functions/votes/session/session-nominations.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { WaitHistory } from "#schemas/values/wait.ts";
+import { extendedDueDate } from "#schemas/values/working-days.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 
 type ObstacleDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions">;
@@ -47,8 +51,27 @@ export function createVoteObstacleMarker(
     const { voteObstacle, isShareOutOfReach } = (await obstacles).get(nomination.id) ?? {};
     if (voteObstacle === wait.voteObstacle && isShareOutOfReach === wait.isShareOutOfReach) return nomination;
     const after = { ...nomination, wait: { ...wait, voteObstacle, isShareOutOfReach } };
-    return saveEdit(deps, { before: nomination, after, events: [] });
+    const isRemoved = stopsHolder(wait) && !stopsHolder(after.wait);
+    const change = isRemoved ? await planTimeToVote(deps, after) : { after };
+    return saveEdit(deps, { before: nomination, ...change, events: [] });
   };
+}
+
+/** A leader can record a conference, but others must add a place or a voter. */
+const stopsHolder = ({ voteObstacle }: Obstacle): boolean => voteObstacle === "places" || voteObstacle === "recusals";
+
+/** The holder could not open the vote until now, so the delay is not his. The end of a block gives time of its own. */
+async function planTimeToVote(
+  { clock, nominations }: ObstacleDeps,
+  nomination: Nomination,
+): Promise<{ readonly after: Nomination; readonly stage?: StageRecord }> {
+  const stage = await nominations.findStage(nomination.id, nomination.visit);
+  if (!stage || stage.answer || isBlocked(nomination)) return { after: nomination };
+
+  const at = clock.now();
+  const due = extendedDueDate(stage, at);
+  if (due === stage.due) return { after: nomination };
+  return { after: extendDeadline(nomination, { at, to: due, reason: "obstacle-removed" }), stage: { ...stage, due } };
 }
 
 async function findObstacles(deps: ObstacleDeps, season: Season, body: SessionBody): Promise<Obstacles> {

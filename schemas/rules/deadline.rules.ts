@@ -171,7 +171,8 @@ export function extendDeadline<Moved extends Pick<Nomination, "due" | "wait">>(
   const { due: from = to, wait = {} } = nomination;
   const hasSameHolder = isMoreTime({ reason }) || reason === "vote-undecided";
   const extensions = [...(wait.extensions ?? []), { ...extension, from }];
-  const { objectionSince, council } = wait;
-  const kept = hasSameHolder ? wait : objectionSince !== undefined && { objectionSince };
+  const { objectionSince, duplicateSince, council } = wait;
+  const blocks = { ...(objectionSince && { objectionSince }), ...(duplicateSince && { duplicateSince }) };
+  const kept = hasSameHolder ? wait : blocks;
   return { ...nomination, due: to, wait: { ...kept, ...(council && { council }), extensions } };
 }

@@ -1,8 +1,7 @@
 import type { Nomination } from "../nominations/nomination.ts";
-import type { StageRecord } from "../nominations/stage.ts";
 import type { Instant } from "../primitives.ts";
-import type { DeadlineExtension } from "../values/wait.ts";
-import { dueAfterWorkingDays, extendedDueDate, workingDaysBetween } from "../values/working-days.ts";
+import { type DeadlineExtension, findStepStart } from "../values/wait.ts";
+import { dueAfterWorkingDays, extendedDueDate, type TimedStage, workingDaysBetween } from "../values/working-days.ts";
 import { type BlockFields, isBlocked, onHoldSince } from "./blocks.rules.ts";
 
 export type HeldNomination = BlockFields & Pick<Nomination, "wait">;
@@ -22,10 +21,24 @@ export function countHeldDays(nomination: HeldNomination, openedAt: Instant, at:
 /** Gives a holder the held working days back, and at least the time that a late holder gets. */
 export function buildHoldExtension(
   blocked: HeldNomination,
-  stage: Pick<StageRecord, "due" | "openedAt" | "stage">,
+  stage: TimedStage,
   at: Instant,
 ): Omit<DeadlineExtension, "from"> {
   const heldDays = countHeldDays(blocked, stage.openedAt, at);
   const due = heldDays > 0 ? dueAfterWorkingDays(stage.due, heldDays) : stage.due;
-  return { at, to: extendedDueDate({ ...stage, due }, at), reason: "hold-lifted", ...(heldDays > 0 && { heldDays }) };
+  const to = extendedDueDate({ ...stage, due }, at, findStepDays(blocked));
+  return { at, to, reason: "hold-lifted", ...(heldDays > 0 && { heldDays }) };
+}
+
+/** These begin a new step within a stage, with that step's full time. */
+const fullTimeReasons: ReadonlySet<DeadlineExtension["reason"]> = new Set([
+  "decision-drafted",
+  "external-signing",
+  "place-added",
+]);
+
+/** Undefined if the stage's own days apply. */
+function findStepDays({ wait }: HeldNomination): number | undefined {
+  const start = findStepStart(wait);
+  return start && fullTimeReasons.has(start.reason) ? workingDaysBetween(start.at, start.to) : undefined;
 }

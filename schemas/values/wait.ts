@@ -11,6 +11,8 @@ export const DeadlineExtension = z.object({
     "passed-on",
     "hold-lifted",
     "decision-drafted",
+    "draft-cancelled",
+    "obstacle-removed",
     "external-signing",
     "vote-undecided",
     "vote-ended",
@@ -58,13 +60,24 @@ export const WaitHistory = z.object({
 });
 export type WaitHistory = z.infer<typeof WaitHistory>;
 
+const moreTimeReasons: ReadonlySet<DeadlineExtension["reason"]> = new Set([
+  "hold-lifted",
+  "day-off",
+  "intake",
+  "vote-ended",
+  "obstacle-removed",
+]);
+
 /** Whether an extension only gives the same holder more time for the same step. */
-export const isMoreTime = ({ reason }: Pick<DeadlineExtension, "reason">): boolean =>
-  reason === "hold-lifted" || reason === "day-off" || reason === "intake" || reason === "vote-ended";
+export const isMoreTime = ({ reason }: Pick<DeadlineExtension, "reason">): boolean => moreTimeReasons.has(reason);
+
+/** Finds the extension with which the current step began. Undefined if it began with its stage. */
+export const findStepStart = (wait: Pick<WaitHistory, "extensions"> | undefined): DeadlineExtension | undefined =>
+  wait?.extensions?.findLast((extension) => !isMoreTime(extension));
 
 /** Whether the deadline in force is that of a decision which the office signs. */
 export const awaitsSignedCopy = (wait: Pick<WaitHistory, "extensions"> | undefined): boolean =>
-  wait?.extensions?.findLast((extension) => !isMoreTime(extension))?.reason === "external-signing";
+  findStepStart(wait)?.reason === "external-signing";
 
 const endsPause = ({ reason }: DeadlineExtension): boolean => reason === "hold-lifted" || reason === "vote-ended";
 

@@ -161,14 +161,17 @@ export const restartTimeoutSeconds = workingDaysToTimeoutSeconds(workingDayLimit
 /** The least time that a holder gets who receives a stage late. */
 export const minWorkingDays = 5;
 
+export type TimedStage = Pick<StageRecord, "due" | "kind" | "openedAt" | "stage">;
+
 /**
  * Returns the due date for a holder who receives a stage late or gets it back: the original one, extended to leave five
- * working days, or the stage's full allowance if that is shorter.
+ * working days, or the wait's full allowance if that is shorter.
  */
-export function extendedDueDate(
-  { stage, due, openedAt }: Pick<StageRecord, "due" | "openedAt" | "stage">,
-  at: Instant,
-): Instant {
-  const earliestDue = dueAfterWorkingDays(at, Math.min(minWorkingDays, getAllowedDays(stage, openedAt)));
-  return due > earliestDue ? due : earliestDue;
+export function extendedDueDate(stage: TimedStage, at: Instant, allowedDays: number = getStageDays(stage)): Instant {
+  const earliestDue = dueAfterWorkingDays(at, Math.min(minWorkingDays, allowedDays));
+  return stage.due > earliestDue ? stage.due : earliestDue;
 }
+
+/** The record of a correction names the stage that returned the dossier, but has days of its own. */
+const getStageDays = ({ kind, stage, openedAt }: TimedStage): number =>
+  getAllowedDays(kind === "revision" ? "revision" : stage, openedAt);

@@ -6,6 +6,7 @@ import type { DecisionCancellation } from "#schemas/decision-cancellation.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { extendForRedraft } from "../cancel/extend-for-redraft.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 
 /** `already`: cancelled earlier. `signed`: the signature came first, so the decision will be issued. */
@@ -16,7 +17,7 @@ type CancelOutcome = "cancelled" | "already" | "signed";
  * was to amend. `mails` are queued with the cancellation. Idempotent.
  */
 export async function cancelUnsignedDecision(
-  deps: Pick<Deps, "decisions" | "executions" | "links">,
+  deps: Pick<Deps, "decisions" | "executions" | "links" | "nominations">,
   id: Id,
   cancellation: DecisionCancellation,
   mails: readonly Mail[] = [],
@@ -25,6 +26,7 @@ export async function cancelUnsignedDecision(
   if (outcome === "signed") return outcome;
   await deps.links.revoke(id, "cancelled");
   await resumeDecisionWorkflow(deps, decision);
+  await extendForRedraft(deps, decision);
   return outcome;
 }
 

@@ -70,7 +70,7 @@ function findLastExtension(nomination: Nomination, decision: Decision): Omit<Dea
   const { openedAt, extensions } = decision;
   // The decision's extensions show whether these days have been given back already.
   const blocked = { ...nomination, state: "in-stage", wait: { ...wait, extensions } } as const;
-  const stage = { stage: "decision", openedAt, due: signatureDue(decision) } as const;
+  const stage = { kind: "signature", stage: "decision", openedAt, due: signatureDue(decision) } as const;
   return isBlocked(blocked) ? buildHoldExtension(blocked, stage, at) : undefined;
 }
 

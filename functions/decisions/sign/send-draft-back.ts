@@ -21,7 +21,10 @@ type SendBackInput = {
  * signed or cancelled first.
  */
 export async function sendDraftBack(
-  deps: Pick<Deps, "clock" | "decisions" | "executions" | "links" | "mailer" | "publicUrl" | "registry">,
+  deps: Pick<
+    Deps,
+    "clock" | "decisions" | "executions" | "links" | "mailer" | "nominations" | "publicUrl" | "registry"
+  >,
   { decision, link, seasonName, signer, reason }: SendBackInput,
 ): Promise<boolean> {
   const at = deps.clock.now();

@@ -31,7 +31,7 @@ export async function extendWaitingNominations(deps: ExtendDeps, session: Sessio
 
   const countedIds = new Set(cancelled ? [] : candidates.map(({ nominationId }) => nominationId));
   const lacksTime = ({ due, since: openedAt }: ListedNomination) =>
-    due !== undefined && due < extendedDueDate({ stage, due, openedAt }, endedAt);
+    due !== undefined && due < extendedDueDate({ kind: "vote", stage, due, openedAt }, endedAt);
   const waiting = queued
     .filter(({ id }) => !countedIds.has(id))
     .filter((one) => lacksTime(one) || wasUndecidedBefore(one, endedAt));

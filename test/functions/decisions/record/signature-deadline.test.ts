@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
@@ -13,6 +13,7 @@ import { requestSignature } from "#functions/decisions/sign/request-signature.ts
 import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
@@ -101,6 +102,50 @@ it("waits for the desk, not the chairman, once the draft is cancelled", async ()
     expect(text).toMatch(/lập quyết định/iu);
     expect(text).not.toContain("Nguyễn Văn Ký");
   }
+});
+
+describe("the desk's time to draft again", () => {
+  const cancellation = (why: "by-desk" | "by-signer") => ({ at: deps.clock.now(), why, reason: "Sai tên", by: actor });
+
+  async function sweepOn(day: string) {
+    deps.setNow(`${day}T03:00:00.000Z`);
+    expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
+  }
+
+  it.each(["by-signer", "by-desk"] as const)("is five working days after a late draft is cancelled %s", async (why) => {
+    await sweepOn("2022-11-07");
+    await cancelUnsignedDecision(deps, id, cancellation(why));
+
+    expect((await readTrace(2)).text).toContain("Ngày 07/11/2022 dời đến 14/11/2022 (cần lập lại dự thảo quyết định)");
+    expect(parsePage(await showDesk(deps, request())).text).toContain("Không có nơi nào quá hạn hay vướng mắc");
+    expect((await deps.nomination(1)).wait?.passedOn).toBeUndefined();
+  });
+
+  it("is given once, so a desk that stays silent is late", async () => {
+    await sweepOn("2022-11-07");
+    await cancelUnsignedDecision(deps, id, cancellation("by-signer"));
+    await sweepOn("2022-11-21");
+    await cancelUnsignedDecision(deps, id, cancellation("by-signer"));
+
+    expect(await deps.nomination(1)).toMatchObject({
+      due: "2022-11-14T16:59:59.999Z",
+      wait: { passedOn: { to: "administrator" } },
+    });
+  });
+
+  it("is given by the sweep if the request died", async () => {
+    deps.setNow("2022-11-07T03:00:00.000Z");
+    await deps.decisions.saveMany([
+      { ...(await decision()), state: "cancelled", cancelled: cancellation("by-signer") },
+    ]);
+    await sweepOn("2022-11-08");
+    expect((await deps.nomination(1)).due).toBe("2022-11-14T16:59:59.999Z");
+  });
+
+  it("is what the signer had left, if that is more", async () => {
+    await cancelUnsignedDecision(deps, id, cancellation("by-signer"));
+    expect((await deps.nomination(1)).due).toBe("2022-10-24T16:59:59.999Z");
+  });
 });
 
 it("reports that no reminder was sent when nobody can sign", async () => {

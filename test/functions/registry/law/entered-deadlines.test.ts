@@ -1,18 +1,22 @@
 // @module-tag premerge
 
 import { describe, expect, it, onTestFinished } from "vitest";
+import { signingStepDue } from "#functions/decisions/external/signing.rules.ts";
 import { showHelp } from "#functions/help/show-help.ts";
 import { followIntake } from "#functions/jobs/follow-intake.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
 import type { TimedWait } from "#schemas/catalogue/stages.ts";
 import { deadlineFacts, signatureDue } from "#schemas/rules/deadline.rules.ts";
+import { buildHoldExtension } from "#schemas/rules/held-days.rules.ts";
 import { getAllowedDays, setEnteredDeadlines } from "#schemas/values/allowed-days.ts";
 import { addSeconds, endOfDay, startOfDay } from "#schemas/values/dates.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
+import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { answerStage } from "#test/support/answer-stage.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
+import { freezeAsDesk, unfreezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
@@ -82,6 +86,37 @@ it.each([
 
   expect(await readAt(monday)).not.toContain("37 ngày");
   expect(await readAt(tuesday)).toContain("37 ngày làm việc");
+});
+
+describe("the least time after a hold", () => {
+  it.each([
+    ["province-review", "2022-11-01"],
+    ["revision", "2022-10-27"],
+  ] as const)("is a correction's own, if %s has two days", async (wait, lastDay) => {
+    enter(wait, 2, "2022-10-01");
+    const deps = await openDesk();
+    const { id } = await deps.nominate(1);
+    await answerStage(deps, id, { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] });
+    await awaitRevision(deps, { nominationId: id, current: 0, visit: 2, taskToken: "revision" });
+
+    deps.setNow("2022-10-25T03:00:00.000Z");
+    await freezeAsDesk(deps, id);
+    await unfreezeAsDesk(deps, id);
+    expect((await deps.nomination(1)).due).toBe(endOfDay(lastDay));
+  });
+
+  it.each([
+    ["signing", "2022-10-24"],
+    ["confirming", "2022-10-20"],
+  ] as const)("is the office's own for %s, if the chairman has two days", (step, lastDay) => {
+    enter("decision", 2, "2022-10-01");
+    const due = signingStepDue(monday, step);
+    const extensions = [{ at: monday, from: due, to: due, reason: "external-signing" } as const];
+    const held = aNominationInStage(monday, ["decision"], { wait: { extensions } });
+
+    const stage = { kind: "signature", stage: "decision", openedAt: monday, due } as const;
+    expect(buildHoldExtension(held, stage, "2022-10-17T03:00:00.000Z").to).toBe(endOfDay(lastDay));
+  });
 });
 
 describe("a correction's timeout", () => {

@@ -184,6 +184,19 @@ it("a leader who cannot open the vote is not reported as silent", async () => {
   expect((await deps.nominations.find(id))?.wait).toEqual({ voteObstacle: "recusals" });
 });
 
+it("a leader gets five working days once the vote is possible", async () => {
+  await setMembers(3);
+  await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] });
+  const { id } = await deps.nominate(1, "lam-dong", inCluster);
+  deps.setNow("2022-11-21T03:00:00.000Z");
+  await sweepDeadlines(deps);
+
+  await setMembers(5);
+  expect(await sweepAndRead()).toEqual(waiting);
+  const { due, wait } = (await deps.nominations.find(id))!;
+  expect([due, wait?.passedOn]).toEqual(["2022-11-28T16:59:59.999Z", undefined]);
+});
+
 it("a lifted hold ends the stall of an earlier vote, so that a later delay is the leader's", async () => {
   await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-10-09" }] });
   const { id } = await deps.nominate(1, "kon-tum", inCluster);
