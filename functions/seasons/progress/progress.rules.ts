@@ -49,7 +49,7 @@ const order: readonly Stop[] = ["revision", ...Object.keys(stages).filter(isStag
 
 /** Lists the stages on the routes of a season's awards, and any other place where one of its dossiers waits. */
 export function listSeasonStages({ awards, kind, allianceId }: Season, counts: readonly OpenCount[] = []): Stop[] {
-  const planned = awards.filter(isAwardCode).flatMap((award) => {
+  const planned = awards.filter(isAwardCode).flatMap((award): Stop[] => {
     // In a national season, only the Alliance's own units ask for a State award.
     const owner = allianceId === undefined && !isNationalAward(award) ? "unit" : "cooperative";
     return planStageRoute({ award, season: kind, owner });
