@@ -95,7 +95,7 @@ describe("the sweep records why a nomination is stalled", () => {
   });
 
   it("shows the reason in each row of the filtered board and of its downloads", async () => {
-    await sweepAt("2022-10-18T03:00:00.000Z");
+    deps.setNow("2022-10-18T03:00:00.000Z");
     const why = "Tỉnh chưa thẩm định từ 17/10/2022";
     const query = new URLSearchParams("province=kon tum&as=csv");
     const download = downloadDesk.bind(undefined, { ...deps, makeWorkbook: writeWorkbook });

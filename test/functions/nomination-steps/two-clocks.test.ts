@@ -28,10 +28,16 @@ const nominationId = anId("n", 1);
 const stage = { nominationId, current: 0, visit: 1, taskToken: "next" };
 const revision = { ...stage, visit: 2 };
 
-const goTo = (day: string) => deps.setNow(`${day}T03:00:00.000Z`);
 const countEvents = async (kind: string) => (await deps.kinds(1)).filter((one) => one === kind).length;
-const sweep = async () => expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
 const timeOut = () => retryOnConflict(() => escalateStage(deps, stage));
+
+function goTo(day: string) {
+  deps.setNow(`${day}T03:00:00.000Z`);
+}
+
+async function sweep() {
+  expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
+}
 
 async function returnDossier() {
   await deps.nominate(1);
