@@ -1,7 +1,7 @@
 import type { RedraftDeps } from "#functions/decisions/cancel/redraft-decision.ts";
 import { finishAbandonedDraft } from "#functions/decisions/draft/finish-abandoned-draft.ts";
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
-import { signatureTimeoutSeconds } from "#functions/decisions/sign/signature-timeout.rules.ts";
+import { signatureTimeoutSeconds } from "#functions/decisions/record/signature-timeout.rules.ts";
 import { idleThresholdSeconds } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";

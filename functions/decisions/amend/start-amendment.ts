@@ -8,7 +8,7 @@ import { dueOfWait } from "#schemas/values/working-days.ts";
 import { unrevokedAwardees, type AmendmentObstacle, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
 import { type CurrentAwardeeLine, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
-import { signatureTimeoutSeconds } from "../sign/signature-timeout.rules.ts";
+import { signatureTimeoutSeconds } from "../record/signature-timeout.rules.ts";
 
 /** A request to correct, change or revoke an issued decision. */
 export type AmendmentInput = {

@@ -4,7 +4,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import { compareKinds, compareNames, compareNominees } from "#schemas/values/name-order.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
-import { signatureTimeoutSeconds } from "../sign/signature-timeout.rules.ts";
+import { signatureTimeoutSeconds } from "../record/signature-timeout.rules.ts";
 
 export type NewDecision = Pick<
   Decision,

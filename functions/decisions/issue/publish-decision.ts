@@ -14,6 +14,7 @@ import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions
 import { PublishDecisionInput, PublishDecisionOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { withAmendedAward } from "../archive/legal-status.rules.ts";
+import { extendForRedraft } from "../cancel/extend-for-redraft.ts";
 import { decisionNotIssuedMail, decisionPublishedMail } from "../record/decision.mails.ts";
 import { signerActor } from "../sign/signer.rules.ts";
 import { applyRestoredAmendments } from "./apply-amendment.ts";
@@ -42,6 +43,7 @@ export async function publishDecision(
 ): Promise<PublishDecisionOutput> {
   const found = await deps.decisions.find(decisionId);
   if (found?.cancelled?.why === "frozen") {
+    await extendForRedraft(deps, found);
     await notifyDesk(deps, found, decisionNotIssuedMail);
     return { published: 0 };
   }

@@ -6,7 +6,7 @@ import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { EscalateSignatureInput, EscalateSignatureOutput } from "#schemas/runtime/steps.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 import { cancelIfNoAwardeesLeft } from "../record/end-decision.ts";
-import { signatureTimeoutSeconds } from "./signature-timeout.rules.ts";
+import { signatureTimeoutSeconds } from "../record/signature-timeout.rules.ts";
 
 const dependencies = [
   providers.clock,

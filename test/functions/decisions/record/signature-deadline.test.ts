@@ -3,6 +3,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { remindSigner } from "#functions/decisions/record/remind-signer.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
@@ -19,8 +21,10 @@ import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
+import { freezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
+import { anApproval } from "../decision-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 const desk = signedInAs("desk");
@@ -139,6 +143,15 @@ describe("the desk's time to draft again", () => {
       { ...(await decision()), state: "cancelled", cancelled: cancellation("by-signer") },
     ]);
     await sweepOn("2022-11-08");
+    expect((await deps.nomination(1)).due).toBe("2022-11-14T16:59:59.999Z");
+  });
+
+  it("is given if a hold stops a late signature from being issued", async () => {
+    deps.setNow("2022-11-07T03:00:00.000Z");
+    await deps.decisions.save({ ...(await decision()), state: "approved", approval: anApproval(deps.clock.now()) });
+    await freezeAsDesk(deps, anId("n", 2));
+    await issueDecision(deps, { decisionId: id });
+    await publishDecision(deps, { decisionId: id });
     expect((await deps.nomination(1)).due).toBe("2022-11-14T16:59:59.999Z");
   });
 
