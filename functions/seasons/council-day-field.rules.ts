@@ -9,7 +9,7 @@ export function councilDayField(language: Language) {
   return field.optional(field.date({ label, hint }));
 }
 
-type SeasonDays = { readonly [Key in "closes" | "councilMeets" | "opens"]?: LocalDate | undefined };
+type SeasonDays = Readonly<Partial<Record<"closes" | "councilMeets" | "opens", LocalDate | undefined>>>;
 
 /** Returns the error of a day outside its range. There is no range until the season's own days are valid. */
 export function checkCouncilDay(language: Language, { opens, closes, councilMeets }: SeasonDays): string | undefined {
