@@ -186,10 +186,10 @@ describe("roles that stay silent, in order", { shuffle: false }, () => {
     await host.advanceTime(day);
     await answer(demoUsers.reviewerIn["Kon Tum"], flag, { answer: "approve", score: "92" });
     const mails = await mailsTo(secondDesk, flag.name);
-    const asksToChase = (text: string) => text.startsWith("Đôn đốc nơi đang giữ");
+    const asksToChase = (text: string) => text.startsWith(`Đôn đốc nơi đang giữ: ${flag.name}`);
     expect(mails.filter(asksToChase)).toHaveLength(1);
     // The provincial review came to the desk once, and so did the appraisal.
-    expect(mails.filter((text) => !isNotice(text) && !asksToChase(text)).length).toBeLessThanOrEqual(2 + maxReminders);
+    expect(mails.filter((text) => text.startsWith("Cần ý kiến"))).toHaveLength(2 + maxReminders);
     expect(mails.filter(isNotice)).toHaveLength(1);
   });
 

@@ -92,7 +92,7 @@ function describeDeadline(row: TaskRow, now: Instant): MailRow["deadline"] {
 
   const [day, today] = [toLocalDate(row.deadline.due), toLocalDate(now)];
   const text = `hạn ${formatShortDate(day)}`;
-  const shortText = text.replace(`/${yearOf(today)}`, "");
+  const shortText = yearOf(day) === yearOf(today) ? text.replace(/\/\d{4}$/u, "") : text;
   if (isLate(row, now)) return { text, shortText, urgency: "late" };
   return day === today ? { text, shortText: "hạn hôm nay", urgency: "today" } : { text, shortText };
 }

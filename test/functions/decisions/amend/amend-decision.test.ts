@@ -86,7 +86,7 @@ describe("amending an issued decision", () => {
     const notices = deps.mails.filter((mail) => mail.id.includes(id) && mail.to.personId === "lan");
     expect(notices).toMatchObject([{ kind, subject: expect.stringContaining(topic), mayWait: true }]);
     expect(notices[0]?.text).toContain(`/awards?decision=${original.id}`);
-    // A long digest keeps only the summary.
+    // The digest's row shows only the summary.
     expect(notices[0]?.summary).toContain("Lý do: Kê khai gian dối thành tích.");
   });
 

@@ -8,7 +8,8 @@ const other = buildSampleNotices(2).withdrawn;
 const kinds = Object.keys(notices);
 
 it.each(kinds.filter((kind) => kind !== "result deputy"))("gives the notice “%s” a short row with its link", (kind) => {
-  const { rowName, summary, text } = notices[kind];
+  const { rowName, summary = "", text } = notices[kind]!;
+  expect(summary).not.toBe("");
   expect(summary.split(" Lý do:")[0].split(/\s+/u).length).toBeLessThanOrEqual(30);
   expect(`${rowName} ${summary}`).not.toContain("undefined");
 
