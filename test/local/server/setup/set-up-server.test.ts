@@ -27,6 +27,7 @@ it("sets up a new system from answers, and asks again after each wrong one", asy
     ["", "yes"],
     ["http://suyton.coop.example", "https://a`{$b}.example", "https://suyton.coop.example"],
     ["nobody", "Suy Tôn <thu@coop.example>"],
+    ["127.0.0.1 465", "127.0.0.1:99999"],
     [mailServer, "suyton", "mistyped", "yes", mailServer, "suyton", smtpPassword],
     ["", "Atlantis", "national"],
     ["admin", "admin@coop.example", "operator@coop.example"],
@@ -98,6 +99,13 @@ describe("without data", () => {
     expectNotStarted(server);
   });
 
+  it("does not let a province that has lost its settings skip its name", async () => {
+    const { machine, read, write, setUpAnswering } = await createConfigured();
+    write(paths.settings, read(paths.settings).replace(/^PROVINCE=.*\n/mu, ""));
+    await setUpAnswering(["no", "", "Đắk Lắk", "", "", "", "", "yes"]);
+    expect(readSettingsFile(machine)).toMatchObject({ PROVINCE: "Đắk Lắk" });
+  });
+
   it.each([
     [paths.settings, "SYSTEM_ID=3fa9c01e"],
     [`${paths.backup}/kms/ballots.key.json`, "key"],
@@ -139,6 +147,15 @@ describe("with data", () => {
     expect(await setUp()).toEqual([expect.stringContaining("test email was not sent")]);
     expect(has(paths.job)).toBe(true);
   });
+});
+
+it.each([
+  ["/mnt/disk/copies", true],
+  [COPY_TO, false],
+])("says whether the copy in %s shares the data's disk", async (destination, warns) => {
+  const { setUp, write, printed } = await createConfigured({ COPY_TO: destination });
+  write("/mnt/disk/copies/contents.json", "");
+  expect([await setUp("--new"), printed.join("").includes("on the same disk")]).toEqual([[], warns]);
 });
 
 describe("a later run", () => {

@@ -27,7 +27,8 @@ export async function askMailServer(
 async function askSmtpUrl(terminal: Terminal): Promise<string> {
   const server = await terminal.ask("SMTP_URL: The mail server and its port, such as mail.coop.example:465");
   const [, typedScheme, host] = /^(?:(smtps?):\/\/)?([\w.:[\]-]+)$/u.exec(server) ?? [];
-  if (host === undefined) throw new StartFailure("Give only the mail server's name and port. The login comes next");
+  if (host === undefined || !URL.canParse(`smtp://${host}`))
+    throw new StartFailure("Give the mail server as NAME:PORT, where PORT is usually 465 or 587. The login comes next");
   // RFC 8314: port 465 begins with TLS.
   const scheme = typedScheme ?? (host.endsWith(":465") ? "smtps" : "smtp");
 

@@ -1,3 +1,5 @@
+import { statSync } from "node:fs";
+import { join } from "node:path";
 import { isRemote } from "../../backup/rsync.ts";
 import { indent } from "./install-files.ts";
 import { type Machine, paths } from "./machine.ts";
@@ -21,12 +23,22 @@ export async function tryNightlyJob(machine: Machine, { COPY_TO }: Settings): Pr
   const copy = await machine.run(paths.wrapper, "copy", paths.backup, COPY_TO);
   if (copy.isOk) {
     machine.print(copy.output);
+    if (isOnDataDisk(machine, COPY_TO)) {
+      machine.print(
+        `Warning: ${COPY_TO} is on the same disk as the data, so a lost disk takes both. Mount the second disk there, or change COPY_TO in ${paths.settings}, and run setup again.`,
+      );
+    }
     return [];
   }
 
   // The command's other failures carry their own advice.
   const advice = copy.output.includes("rsync ended with") ? `\n  ${adviseOnDestination(COPY_TO)}` : "";
   return [`The copy failed:\n${indent(copy.output)}${advice}`];
+}
+
+function isOnDataDisk({ root }: Machine, destination: string): boolean {
+  const diskOf = (path: string) => statSync(join(root, path), { throwIfNoEntry: false })?.dev;
+  return !isRemote(destination) && diskOf(destination) === diskOf(paths.data);
 }
 
 function adviseOnDestination(destination: string): string {

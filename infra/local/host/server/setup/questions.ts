@@ -11,6 +11,7 @@ import type { Terminal } from "./terminal.ts";
 type Question = {
   readonly name: string;
   readonly text: string;
+  /** A terminal lets the operator skip only `none`: without `PROVINCE`, a province would recover as the national system. */
   readonly neededBy: "every-system" | "new-system" | "none";
   /** Throws `StartFailure` for a wrong value. */
   readonly check: (settings: Settings) => unknown;
@@ -94,9 +95,9 @@ export async function collectSettings(
   assertSavedSettings(saved);
   const added: Record<string, string> = saved["TRUSTED_PROXIES"] ? {} : { TRUSTED_PROXIES: "127.0.0.1,::1" };
   const open = questions.filter(({ name }) => !isAnswered(saved, name) && (isNew || name !== "ADMIN_EMAIL"));
-  const isNeeded = ({ neededBy }: Question) => neededBy === "every-system" || (neededBy === "new-system" && isNew);
 
   if (!terminal) {
+    const isNeeded = ({ neededBy }: Question) => neededBy === "every-system" || (neededBy === "new-system" && isNew);
     assertNoneMissing(open.filter(isNeeded));
     return added;
   }
@@ -104,7 +105,7 @@ export async function collectSettings(
   for (const question of open) {
     const known = { ...saved, ...added };
     const value = await repeatUntilValid(machine, () =>
-      question.name === "SMTP_URL" ? askMailServer(terminal, known) : ask(terminal, question, isNeeded(question)),
+      question.name === "SMTP_URL" ? askMailServer(terminal, known) : ask(terminal, question),
     );
     if (value !== undefined) added[question.name] = value;
   }
@@ -149,9 +150,9 @@ async function repeatUntilValid<Answer>(machine: Machine, askOnce: () => Promise
 /** Returns undefined for a skipped question, which the next run asks again. */
 async function ask(
   terminal: Terminal,
-  { name, text, check }: Question,
-  isNeeded: boolean,
+  { name, text, neededBy, check }: Question,
 ): Promise<string | undefined> {
+  const isNeeded = neededBy !== "none";
   const answer = await terminal.ask(`${name}: ${text}${isNeeded ? "" : " (Enter skips this)"}`);
   if (answer === "" && isNeeded) throw new StartFailure(`${name} needs an answer`);
   if (answer === "") return undefined;
