@@ -28,6 +28,13 @@ export const startCommandLine: string = isPackaged ? "npx suy-ton" : "npm start"
 export const commandLine = (command: string): string =>
   isPackaged ? `npx suy-ton ${command}` : `npm run ${command} --`;
 
+/** On a server that follows the manual, the wrapper `suy-ton` gives every command this folder, its user and its settings. */
+export const serverDataFolder = "/var/lib/suy-ton/data";
+
+/** What the user types to run a command on a data folder, for messages. */
+export const commandLineFor = (folder: string, command: string): string =>
+  folder === serverDataFolder ? `sudo suy-ton ${command}` : inDataFolder(folder, commandLine(command));
+
 /** Puts `DATA_DIR` before a command line, in the syntax of a POSIX shell or of PowerShell. */
 export function inDataFolder(folder: string, line: string): string {
   const path = resolve(folder);

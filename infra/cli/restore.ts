@@ -1,7 +1,8 @@
 import { readArguments } from "#infra/command-arguments.ts";
-import { commandLine, inDataFolder, startCommandLine } from "#infra/installation.ts";
+import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { describeLoss } from "#infra/local/host/backup/describe-loss.ts";
+import { describeNextSteps } from "#infra/local/host/backup/next-steps.ts";
 import { restoreBackup, replaceArgument } from "#infra/local/host/backup/restore-backup.ts";
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { adviseSystemId } from "#infra/local/host/data-folder/system-id.ts";
@@ -18,12 +19,7 @@ if (backupFolder === undefined || extraArgs.length > 0) {
   try {
     const dataDir = process.env["DATA_DIR"] ?? ".local";
     const { madeAt, previousDataPath, ...loss } = await restoreBackup(backupFolder, dataDir, confirmation, process.env);
-    const start = isServerFolder(dataDir)
-      ? "the server, started with its own variables (systemctl start suy-ton),"
-      : inDataFolder(dataDir, startCommandLine);
-    const goLive = inDataFolder(dataDir, commandLine("go-live"));
-    console.log(`${dataDir} is restored to ${madeAt}; ${start} continues from there.`);
-    console.log(`It sends no email and calls no webhook until you run: ${goLive}`);
+    console.log(describeNextSteps(dataDir, madeAt).join("\n"));
     if (previousDataPath !== undefined)
       console.log(
         `The previous data is in ${previousDataPath}. It includes the keys: delete it once you no longer need it.`,

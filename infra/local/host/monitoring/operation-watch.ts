@@ -1,4 +1,4 @@
-import { commandLine, inDataFolder } from "#infra/installation.ts";
+import { commandLineFor } from "#infra/installation.ts";
 import { WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
 import type { RestoreAmendmentsInput } from "#schemas/runtime/restore-file.ts";
 import { describeError, StartFailure } from "../../errors.ts";
@@ -100,7 +100,7 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
     if ((await check("held")).outcome !== "answered")
       throw new StartFailure(`${folder} is a copy, and its emails could not be held: see its logs`);
     console.error(
-      `suy-ton: ${folder} is a restored or copied data folder. It sends no email and calls no webhook until you run: ${inDataFolder(folder, commandLine("go-live"))}`,
+      `suy-ton: ${folder} is a restored or copied data folder. It sends no email and calls no webhook until you run: ${commandLineFor(folder, "go-live")}`,
     );
   } else if (downtime.unreported().length > 0 || readLossNote(folder) !== undefined) {
     await check();

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import type { RequestListener } from "node:http";
 import { join } from "node:path";
-import { commandLine, inDataFolder } from "#infra/installation.ts";
+import { commandLineFor } from "#infra/installation.ts";
 import { writeDurably } from "../../emulators/write-durably.ts";
 import { StartFailure } from "../../errors.ts";
 import { readTextFile } from "../data-folder/state-files.ts";
@@ -88,7 +88,7 @@ export function startClockGuard(folder: string, report: (alarms: readonly Figure
 
 const describeAlarm = (folder: string, jump: string, trustedAt = 0): Figure => ({
   name: "ClockWrong",
-  description: `The server changes nothing, because ${jump}. Correct the clock, or confirm it with: ${inDataFolder(folder, commandLine("go-live"))}\nDays between the two`,
+  description: `The server changes nothing, because ${jump}. Correct the clock, or confirm it with: ${commandLineFor(folder, "go-live")}\nDays between the two`,
   label: "Đồng hồ máy chủ có thể sai. Số ngày chênh lệch",
   periodMinutes: 1,
   value: Math.round((Date.now() - trustedAt) / 86_400_000),

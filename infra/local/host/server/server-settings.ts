@@ -75,7 +75,7 @@ export function readPublicUrl(text: string): URL {
   const url = URL.parse(text);
   if (!url || !hasOnlyAuthority(url) || url.username + url.password !== "") {
     throw new StartFailure(
-      `PUBLIC_URL is ${text === "" ? "missing" : "malformed"}: set it to the site's address without a path, such as https://suyton.example`,
+      `PUBLIC_URL is ${text === "" ? "missing" : "malformed"}: set it to the site's address, with https:// and without a path, such as https://suyton.example`,
     );
   }
   if (url.protocol === "https:" || (url.protocol === "http:" && isLoopback(url))) return url;

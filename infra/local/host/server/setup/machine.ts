@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { serverDataFolder } from "#infra/installation.ts";
 import { StartFailure } from "#infra/local/errors.ts";
 
 /** The machine that is being set up. */
@@ -21,7 +22,7 @@ export const paths = {
   caddyfile: "/etc/caddy/Caddyfile",
   job: "/etc/cron.d/suy-ton",
   home: "/var/lib/suy-ton",
-  data: "/var/lib/suy-ton/data",
+  data: serverDataFolder,
   backup: "/var/lib/suy-ton/backup",
 } as const;
 

@@ -148,10 +148,7 @@ async function repeatUntilValid<Answer>(machine: Machine, askOnce: () => Promise
 }
 
 /** Returns undefined for a skipped question, which the next run asks again. */
-async function ask(
-  terminal: Terminal,
-  { name, text, neededBy, check }: Question,
-): Promise<string | undefined> {
+async function ask(terminal: Terminal, { name, text, neededBy, check }: Question): Promise<string | undefined> {
   const isNeeded = neededBy !== "none";
   const answer = await terminal.ask(`${name}: ${text}${isNeeded ? "" : " (Enter skips this)"}`);
   if (answer === "" && isNeeded) throw new StartFailure(`${name} needs an answer`);
