@@ -139,6 +139,7 @@ it("emails an alarm once, after the mail server is back, and never from a held c
   await reportAlarms(figures(), false);
   await reportAlarms(figures(), false);
   expect(inbox.mails).toMatchObject([{ to, subject: "Suy Tôn alarm: ServerErrors" }]);
+  expect(inbox.mails[0]?.text).toContain('"An alarm arrived"');
 });
 
 it("emails an alarm from a sender whose name is an address", async () => {

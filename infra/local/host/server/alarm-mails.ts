@@ -2,6 +2,9 @@ import type { Figure } from "../monitoring/figures.ts";
 import type { ServerSettings } from "./server-settings.ts";
 import type { SmtpClient } from "./smtp-client.ts";
 
+const advice =
+  'For what to do, see "An alarm arrived" in the manual (infra/TROUBLESHOOTING.md). The logs are "sudo journalctl -u suy-ton" and logs/functions.jsonl in the data folder.';
+
 /**
  * Creates a check that reports each alarm once when it starts: on stderr, and to `ALARM_EMAIL`. An alarm that could not
  * be emailed, perhaps about the mail server itself, waits for a later check.
@@ -30,7 +33,7 @@ export function createAlarmReporter(
       from,
       to: alarmEmail,
       subject: `Suy Tôn alarm: ${[...batch.keys()].join(", ")}`,
-      text: [publicUrl, "", ...batch.values(), "", "See logs/functions.jsonl in DATA_DIR."].join("\n"),
+      text: [publicUrl, "", ...batch.values(), "", advice].join("\n"),
       headers: { "Auto-Submitted": "auto-generated" },
     });
     if (failure) console.error(`suy-ton: the alarm email was not sent: the mail server ${failure.reason}`);
