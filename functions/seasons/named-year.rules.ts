@@ -1,5 +1,4 @@
 import type { Language } from "#schemas/primitives.ts";
-import type { Season } from "#schemas/registry/registry.ts";
 import { seasonMessages } from "./season.messages.ts";
 
 /** The hidden field that holds the year and the name that a page has questioned. */
@@ -11,12 +10,12 @@ export const formatYearAsked = (input: URLSearchParams): string =>
 /** Questions a name whose year is one off the season's, once. A program that posts no such field is not asked. */
 export function questionNamedYear(
   language: Language,
-  { name, year }: Pick<Season, "name" | "year">,
+  { name = "", year }: { readonly name?: string | undefined; readonly year?: number | undefined },
   posted: URLSearchParams,
 ): string | undefined {
   const isAsked = !posted.has(yearAskedFieldName) || posted.get(yearAskedFieldName) === formatYearAsked(posted);
   const namedYears = (name.match(/\d+/gu) ?? []).map(Number);
-  if (isAsked || namedYears.includes(year)) return undefined;
+  if (isAsked || year === undefined || namedYears.includes(year)) return undefined;
 
   const neighbour = namedYears.find((named) => Math.abs(named - year) === 1);
   return neighbour === undefined ? undefined : seasonMessages[language].errors.otherYear(neighbour, year);

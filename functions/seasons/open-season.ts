@@ -15,7 +15,6 @@ import { seasonPath } from "#schemas/routes/season-path.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { questionFarDay } from "./far-day.rules.ts";
-import { questionNamedYear } from "./named-year.rules.ts";
 import { findPledgeWarning, isWarningUnseen, withRegisteredCampaign } from "./pledge-warning.rules.ts";
 import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
@@ -52,15 +51,13 @@ async function serveSeasonForm(deps: OpenSeasonDeps, request: AuthorisedRequest)
     : firstSeasonForm(await suggestAwardYear(deps, today), today);
 
   return serveForm(request, {
-    form: seasonForm(language, campaigns, campaignYears),
+    form: seasonForm(language, campaigns, campaignYears, form),
     defaults: withRegisteredCampaign(defaults, campaignYears),
     render: (state) => {
       const warning = findPledgeWarning(state.input, campaignYears, today);
       return SeasonPage({ isFirst: seasons.length === 0, template, warning, form: state });
     },
     save: async (values) => {
-      const otherYear = questionNamedYear(language, values, form);
-      if (otherYear !== undefined) return { errors: { year: otherYear } };
       const farDay = questionFarDay(language, values, form);
       if (farDay !== undefined) return { errors: { closes: farDay } };
       const campaign = getChosenCampaign(values, campaigns);

@@ -13,6 +13,7 @@ import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
 import { isInForce, addDays } from "#schemas/values/dates.ts";
 import { slugify } from "#schemas/values/normalise-text.ts";
 import { checkCouncilDay, councilDayField } from "./council-day-field.rules.ts";
+import { questionNamedYear } from "./named-year.rules.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { firstSeasonName, seasonMessages } from "./season.messages.ts";
 
@@ -181,7 +182,12 @@ export function checkSeason(language: Language, { name = "", year, opens, closes
 }
 
 /** The form that opens a season: its name, dates, campaign and awards. */
-export function seasonForm(language: Language, campaigns: readonly Campaign[], years: readonly CampaignYear[]) {
+export function seasonForm(
+  language: Language,
+  campaigns: readonly Campaign[],
+  years: readonly CampaignYear[],
+  posted: URLSearchParams,
+) {
   const { errors } = seasonMessages[language];
   return defineForm(
     language,
@@ -199,6 +205,8 @@ export function seasonForm(language: Language, campaigns: readonly Campaign[], y
       const isRegistered = years.some(({ campaignId, year }) => campaignId === values.campaign && year === values.year);
       const campaign = isRegistered ? undefined : resolveCampaign(values, campaigns);
       return {
+        // A mistaken year also makes the campaign look too short, so this question cannot wait for a valid form.
+        year: questionNamedYear(language, values, posted),
         ...(!isSentAgain(campaign, values, campaigns) && checkNewCampaign(language, values, campaigns)),
         ...checkSeason(language, values),
         councilMeets: checkCouncilDay(language, values),

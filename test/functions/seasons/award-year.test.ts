@@ -116,6 +116,13 @@ describe("last year's campaign", () => {
     },
   );
 
+  it("does not hide the question about a mistaken year", async () => {
+    const asked = await national(fillServedForm(await national(), { year: "2027" }));
+    expect(asked.body).toContain("Tên đợt xét ghi năm 2026, nhưng năm công tác được xét là 2027");
+
+    expect((await national(fillServedForm(asked, { year: "2026" }))).status).toBe(303);
+  });
+
   it("is not suggested for the new year's pledges", async () => {
     await national(fillServedForm(await national()));
 
