@@ -6,6 +6,7 @@ import {
   type SessionEligibility,
 } from "#functions/votes/session/open/check-session-eligibility.ts";
 import { validatePlaces, withFlagPlaces } from "#functions/votes/session/open/list-places.rules.ts";
+import { countMissingVoters } from "#functions/votes/session/open/opening-work.rules.ts";
 import type { SessionBody } from "#functions/votes/session/session-body.rules.ts";
 import {
   loadWaitingListWithHistory,
@@ -14,7 +15,7 @@ import {
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
@@ -23,7 +24,7 @@ import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { WaitHistory } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
-import type { DossierRecord } from "#schemas/work/work-records.ts";
+import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 
 type ObstacleDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions">;
 type Obstacle = Pick<WaitHistory, "isShareOutOfReach" | "voteObstacle">;
@@ -48,7 +49,8 @@ export function createVoteObstacleMarker(
     byVote.set(key, obstacles);
 
     const { wait = {} } = nomination;
-    const { voteObstacle, isShareOutOfReach } = (await obstacles).get(nomination.id) ?? {};
+    const ownObstacle = (await obstacles).get(nomination.id);
+    const { voteObstacle, isShareOutOfReach } = ownObstacle ?? findSmallCluster(season, vote, deps.clock.now());
     if (voteObstacle === wait.voteObstacle && isShareOutOfReach === wait.isShareOutOfReach) return nomination;
     const after = { ...nomination, wait: { ...wait, voteObstacle, isShareOutOfReach } };
     const isRemoved = stopsHolder(wait) && !stopsHolder(after.wait);
@@ -72,6 +74,12 @@ async function planTimeToVote(
   const due = extendedDueDate(stage, at);
   if (due === stage.due) return { after: nomination };
   return { after: extendDeadline(nomination, { at, to: due, reason: "obstacle-removed" }), stage: { ...stage, due } };
+}
+
+/** Lists and the API do not read a cluster's seats, so they need this mark to name the desk in place of its leader. */
+function findSmallCluster(season: Season, vote: VoteConditions, now: Instant): Obstacle {
+  const canGrow = season.allianceId === undefined && vote.cluster !== undefined && !vote.canOnlyMeet;
+  return canGrow && countMissingVoters(vote, now) > 0 ? { voteObstacle: "voters" } : {};
 }
 
 async function findObstacles(deps: ObstacleDeps, season: Season, body: SessionBody): Promise<Obstacles> {
@@ -98,7 +106,7 @@ async function findVoterObstacles(
   const ballotOnlyIds = hasVoted ? await loadBallotOnlyIds(deps, body.cluster, waiting) : [];
   const needsConference = (id: Id) => hasVoted && !ballotOnlyIds.includes(id);
 
-  // Pages see for themselves that a body is too small, and so see an appointment at once.
+  // A body that is too small cannot vote on anybody, whoever is recused.
   if (season.allianceId !== undefined || electorate.length < sessionRules.minVotersForSecrecy) return new Map();
 
   const lackingVoters = ineligible.filter(({ why }) => why.kind === "not-secret" || why.kind === "out-of-reach");

@@ -50,7 +50,7 @@ export const WaitHistory = z.object({
   /** The time of the oldest unanswered objection, once some of several have been answered. */
   objectionSince: Instant.optional(),
   /** Set and cleared by the sweep, because these take more reads than a page may make. */
-  voteObstacle: VoteObstacle.extract(["recusals", "places", "conference"]).optional(),
+  voteObstacle: VoteObstacle.extract(["voters", "recusals", "places", "conference"]).optional(),
   /** Set beside `recusals` if the rule counts recused members, and the others cannot reach its share. */
   isShareOutOfReach: z.literal(true).optional(),
   /** When the sweep found no place left for a returned dossier. Unlike `voteObstacle`, it lets nobody refuse it. */

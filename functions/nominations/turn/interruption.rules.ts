@@ -95,14 +95,14 @@ export function describeBlockedDecision({ openedAt }: Decision): Interruption {
 }
 
 /**
- * A cluster's leader has no task while no flag is left for a dossier, or too many members are recused from it. The desk
+ * A cluster's leader has no task while no flag is left for a dossier, or too few members may vote on it. The desk
  * must remove the obstacle or end the dossier, by the stage's deadline. The sweep moves a bloc's dossier to its reviewer.
  */
 export function findVoteObstacle(
   { holder, since, wait }: ListedNomination,
   stageDeadline: Deadline | undefined,
 ): Interruption | undefined {
-  const isObstructed = wait?.voteObstacle === "places" || wait?.voteObstacle === "recusals";
+  const isObstructed = wait?.voteObstacle !== undefined && wait.voteObstacle !== "conference";
   if (!isObstructed || holder?.role !== "cluster-voter") return undefined;
 
   // The administrators have this task from the start, so it never passes on.

@@ -197,7 +197,10 @@ function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, 
   const obstacle = nomination.wait?.voteObstacle;
   if (obstacle === "places") return obstacle;
   if (needsConference(nomination, vote, now)) return undefined;
-  return countMissingVoters(vote, now) > 0 ? "voters" : obstacle;
+  if (countMissingVoters(vote, now) > 0) return "voters";
+
+  // An appointment gives the leader her task at once, before the sweep clears its mark.
+  return obstacle === "voters" ? undefined : obstacle;
 }
 
 /** No ballot can decide it, and its cluster takes no new member. */

@@ -67,6 +67,31 @@ it.each([
   expect(await deps.open(1)).toMatchObject({ outcome: "opened" });
 });
 
+async function readNamedPeople(number: number) {
+  const dossier = await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id: anId("n", number) } }));
+  return readTraceTurn(parse(String(dossier.body))).people;
+}
+
+it.each([2, 3])("a cluster of %i names the desk, and its leader again once it has grown", async (members) => {
+  await setMembers(members);
+  await deps.nominate(1, "lam-dong", inCluster);
+  await sweepDeadlines(deps);
+  expect(await readNamedPeople(1)).toEqual([signedInAs("desk").person.name]);
+
+  await setMembers(4);
+  await sweepDeadlines(deps);
+  expect(await readNamedPeople(1)).toEqual([signedInAs("an-lam-dong").person.name]);
+});
+
+it("the leader of a cluster that has grown gets her task before the next sweep", async () => {
+  await setMembers(2);
+  await deps.nominate(1, "lam-dong", inCluster);
+  await sweepDeadlines(deps);
+
+  await setMembers(4);
+  expect((await loadTasks(deps, signedInAs("an-lam-dong"))).rows).toMatchObject([{ kind: "clusterSession" }]);
+});
+
 const readLinks = async (who: string) =>
   parsePage(await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } }))).links;
 
@@ -131,6 +156,7 @@ it.each([2, 3])("after intake, a cluster that has shrunk to %i stalls, and stays
     { href: expect.stringMatching(/^\/meetings\/new/u) },
   ]);
   const { text } = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id } })));
+  expect(await readNamedPeople(2)).toEqual([signedInAs("an-lam-dong").person.name]);
   expect(text).toContain("Xin đề nghị cụm trưởng họp hội nghị");
   expect(text).not.toMatch(/xử lý thay|chưa mở phiên/iu);
 });
