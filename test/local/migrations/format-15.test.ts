@@ -11,7 +11,8 @@ afterAll(closeBrowsers);
 it("shows the entered deadlines, and the dates that follow from them, as its release did", async () => {
   await using folder = await unpackOldFolder("format-15-open-vote");
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
-  await using _running = { [Symbol.asyncDispose]: () => host.close() };
+  await using cleanup = new AsyncDisposableStack();
+  cleanup.defer(() => host.close());
   const administrator = await signedInBrowser(host.url, demoUsers.administrator);
   const pages = Object.entries(folder.facts().shown!);
 
