@@ -33,27 +33,27 @@ export async function loadAffectedUnits(deps: AffectedUnitDeps, loss: LostWork):
   const provinces = [...new Set([...alliances, ...national].map(({ province }) => province))];
   if (hadIntake(nationalSeasons, loss)) return { provinces, activeProvinces: new Set(provinces), dossierOwnerIds };
 
-  const withIntake = await mapInBatches(alliances, async ({ id, province }) =>
-    hadIntake(await registry.listSeasons(id), loss) ? [province] : [],
+  const withIntake = await mapInBatches(alliances, async ({ id }) =>
+    hadIntake(await registry.listSeasons(id), loss) ? [id] : [],
   );
-  const withDossier = listProvincesOf(open, alliances, loss);
-  return { provinces, activeProvinces: new Set([...withIntake.flat(), ...withDossier]), dossierOwnerIds };
+  const activeIds = [...withIntake.flat(), ...open.map(({ allianceId }) => allianceId)];
+  return { provinces, activeProvinces: new Set(listProvincesOf(activeIds, alliances, loss)), dossierOwnerIds };
 }
 
 function hadIntake(seasons: readonly Season[], { since, until }: LostWork): boolean {
   return seasons.some(({ opens, closes }) => opens <= toLocalDate(until) && closes >= toLocalDate(since));
 }
 
-/** A merged alliance's blocs include the units of its former provinces. */
+/** A merged alliance's seasons and blocs include the units of its former provinces. */
 function listProvincesOf(
-  dossiers: readonly { readonly allianceId: string }[],
+  allianceIds: readonly string[],
   alliances: readonly Organisation[],
   { until }: LostWork,
 ): string[] {
   const successors = successorsOn(alliances, toLocalDate(until));
   const toCurrentId = (id: string) => successors.get(id)?.id ?? id;
-  const allianceIds = new Set(dossiers.map(({ allianceId }) => toCurrentId(allianceId)));
-  return alliances.filter(({ id }) => allianceIds.has(toCurrentId(id))).map(({ province }) => province);
+  const currentIds = new Set(allianceIds.map(toCurrentId));
+  return alliances.filter(({ id }) => currentIds.has(toCurrentId(id))).map(({ province }) => province);
 }
 
 export async function listAffectedOfficers(

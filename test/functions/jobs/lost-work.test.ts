@@ -11,10 +11,11 @@ import { findRecentLoss } from "#functions/serving/http/recent-loss.ts";
 import { resolveBallotLink } from "#functions/votes/ballot/ballot-link.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
-import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
+import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";
 
 let deps: BlocFixture;
 afterEach(() => deps.close());
@@ -32,6 +33,11 @@ const mailsOn = (subject: "work" | "ballot" | "result") =>
   deps.mails.filter(({ id }) => id.startsWith(`check-${subject}-`));
 const toldOf = (subject: Parameters<typeof mailsOn>[0]) => mailsOn(subject).map(({ to }) => to.personId);
 const officers = (from: number, to: number) => range(from, to).map((unit) => `can-bo-${unit}`);
+
+function listTopics(personId: string) {
+  const { text } = mailsOn("work").find(({ to }) => to.personId === personId)!;
+  return ["Phiên bỏ phiếu", "giấy khen", "PDF"].filter((topic) => text.replaceAll("\n", " ").includes(topic));
+}
 
 async function drawReference() {
   const table = dynamoWorkTable(localConfig.tables.work);
@@ -147,10 +153,15 @@ describe("the request to check one's work", () => {
     await setUp();
     await reportLoss();
     await tell();
-    const text = mailsOn("work")
-      .find(({ to }) => to.personId === id)!
-      .text.replaceAll("\n", " ");
-    expect(["Phiên bỏ phiếu", "giấy khen", "PDF"].filter((topic) => text.includes(topic))).toEqual(topics);
+    expect(listTopics(id)).toEqual(topics);
+  });
+
+  it("names the giấy khen and no PDF to the administrator of a system that serves one province", async () => {
+    await setUp();
+    await deps.ownAlliance.save({ name: "Liên minh HTX tỉnh Kon Tum", province: "Kon Tum" });
+    await reportLoss();
+    await tell();
+    expect(listTopics("can-bo-6")).toEqual(["Phiên bỏ phiếu", "giấy khen"]);
   });
 
   it("continues with the next province after a sweep that ran out of time", async () => {
@@ -165,6 +176,45 @@ describe("the request to check one's work", () => {
     await tell();
     expect(await deps.lostWork.find()).toMatchObject({ isTold: true });
     expect(toldOf("work").filter((id) => id.startsWith("can-bo-"))).toHaveLength(510);
+  });
+});
+
+describe("the officers of a merged province's former provinces", () => {
+  const load = (file: object) => deps.importRegistryFile(RegistryFile.parse(file));
+  const officerIds = ["can-bo-2", "can-bo-gia-lai", "can-bo-lam-dong"];
+
+  /** Merges Kon Tum and Gia Lai, but not Lâm Đồng, long after every season has closed. */
+  async function setUpMerger(hasDossier: boolean) {
+    const seats = ["gia-lai", "lam-dong"].map((id) => ["officer", `htx-${id}`, `can-bo-${id}`] as const);
+    await setUp({ seats }, hasDossier);
+    const predecessors = ["lm-kon-tum", "lm-gia-lai"];
+    const ending = await deps.registry.findOrganisations(predecessors);
+    const successor = { ...ending[0], id: "lm-moi", province: "Tỉnh Mới", predecessors, from: "2030-01-01" };
+    await load({ organisations: [...ending.map((one) => ({ ...one, until: "2029-12-31" })), successor] });
+    deps.setNow("2030-03-04T03:00:00.000Z");
+  }
+
+  async function listToldOfficers() {
+    await reportLoss();
+    await tell();
+    return officerIds.filter((id) => toldOf("work").includes(id));
+  }
+
+  it("are all told if a dossier of one is open", async () => {
+    await setUpMerger(true);
+    expect(await listToldOfficers()).toEqual(["can-bo-2", "can-bo-gia-lai"]);
+  });
+
+  it("are all told if its season took dossiers", async () => {
+    await setUpMerger(false);
+    const dates = { year: 2030, opens: "2030-03-01", closes: "2030-03-29" };
+    await load({ seasons: [{ ...blocSeason, ...dates, id: "lm-moi-2030", allianceId: "lm-moi" }] });
+    expect(await listToldOfficers()).toEqual(["can-bo-2", "can-bo-gia-lai"]);
+  });
+
+  it("are not told if nothing was open", async () => {
+    await setUpMerger(false);
+    expect(await listToldOfficers()).toEqual([]);
   });
 });
 
