@@ -6,7 +6,8 @@ import { step } from "#functions/serving/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
-import { isEarlyTimeout } from "./timeout.rules.ts";
+import { sendLostNotice } from "./send-lost-notice.ts";
+import { isEarlyTimeout, isHolderExcused } from "./timeout.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [
@@ -29,14 +30,17 @@ export async function awaitRevision(
   }));
   if (!wait.parked) return { parked: false };
   const { nomination, stage } = wait;
-  if (isEarlyTimeout(nomination, stage, deps.clock.now())) return { parked: true };
 
-  // The step runs again after a missed deadline, when the unit may have asked its head to confirm the corrected report.
+  // The step runs again after a timeout, when the unit may have asked its head to confirm the corrected report.
   await deps.links.revoke(input.nominationId, "new-version", { issuedUntil: stage.openedAt });
 
   const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail(facts, input.visit));
-  await deps.mailer.send(...mails);
+  if (isEarlyTimeout(nomination, stage, deps.clock.now())) {
+    if (!isHolderExcused(nomination)) await sendLostNotice(deps, mails);
+    return { parked: true };
+  }
 
+  await deps.mailer.send(...mails);
   await recordStallOfStage(deps, nomination, stage);
   return { parked: true };
 }

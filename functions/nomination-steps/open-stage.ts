@@ -18,7 +18,8 @@ import type { Instant } from "#schemas/primitives.ts";
 import { planCouncilWait } from "#schemas/rules/council-day.rules.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
-import { isEarlyTimeout } from "./timeout.rules.ts";
+import { sendLostNotice } from "./send-lost-notice.ts";
+import { isEarlyTimeout, isHolderExcused } from "./timeout.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const desk = { role: "desk", organisationId: nationalAllianceId } as const;
@@ -40,7 +41,11 @@ export async function openStage(deps: StepDeps, input: OpenStageInput): Promise<
   const wait = await parkTaskToken(deps, input, (nomination, stage) => planStage(deps, nomination, stage));
   if (!wait.parked) return { parked: false };
   const { nomination, stage } = wait;
-  if (isEarlyTimeout(nomination, stage, deps.clock.now())) return { parked: true };
+  if (isEarlyTimeout(nomination, stage, deps.clock.now())) {
+    // The sweep tells the holder and finds a vacant seat, but only this step asks for a check of the scores.
+    if (!isHolderExcused(nomination)) await sendLostNotice(deps, await buildScoreCheckMails(deps, nomination));
+    return { parked: true };
+  }
 
   await notifyOfOpenStage(deps, nomination, stage);
   await recordStallOfStage(deps, nomination, stage);

@@ -57,11 +57,13 @@ export function decideTimeout(
   return listedIn?.approval ? { act: "wait", until: nextCheck } : { act: "lapse" };
 }
 
-/** Whether a waiting step runs again after a timeout at which nobody is late. It must then only store its token. */
+/** Whether a waiting step runs again after a timeout at which nobody is late. It must then repeat no request. */
 export function isEarlyTimeout(nomination: Nomination, stage: StageRecord, now: Instant): boolean {
-  const isLate = stage.escalations > 0 && stage.due <= now && !isBlocked(nomination) && !lacksPlace(nomination);
+  const isLate = stage.escalations > 0 && stage.due <= now && !isHolderExcused(nomination);
   return stage.hasTimedOut === true && !isLate;
 }
+
+export const isHolderExcused = (nomination: Nomination): boolean => isBlocked(nomination) || lacksPlace(nomination);
 
 /** A meeting's record can be confirmed during a vote, so its deadline runs on. */
 export const awaitsRunningVote = (nomination: Nomination, unfinished: readonly SessionSummary[]): boolean =>

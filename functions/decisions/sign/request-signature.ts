@@ -54,7 +54,11 @@ async function needsRequest(deps: DepsFrom<typeof dependencies>, decision: Decis
   if (decision.state !== "waiting" || decision.hasTimedOut) return false;
 
   const isFirstAttempt = decision.taskToken === undefined;
-  return isFirstAttempt || !(await hasBlockedAwardee(deps, decision));
+  if (isFirstAttempt) return true;
+
+  // The email's id holds the due date, so the mailer would not recognise a restarted workflow's request as a repeat.
+  const hasDeadlineMoved = decision.extensions !== undefined;
+  return !hasDeadlineMoved && !(await hasBlockedAwardee(deps, decision));
 }
 
 /** A draft that is drawn up again has a new id, so the mailer cannot tell that its link replaces one. */

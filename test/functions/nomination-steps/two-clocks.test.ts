@@ -12,6 +12,7 @@ import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { sampleCriteria } from "#test/functions/nominations/scores/scale-fixture.ts";
 import { aRoute } from "#test/support/a-nomination.ts";
 import { anId, aSession } from "#test/support/a-session.ts";
 import { answerStage } from "#test/support/answer-stage.ts";
@@ -25,6 +26,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const nominationId = anId("n", 1);
+const decisionId = anId("d", 1);
 const stage = { nominationId, current: 0, visit: 1, taskToken: "next" };
 const revision = { ...stage, visit: 2 };
 
@@ -39,10 +41,32 @@ async function sweep() {
   expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
 }
 
-async function returnDossier() {
+/** Lets a step store its token and fail before its emails. */
+async function cutOff(run: (failing: typeof deps) => Promise<unknown>) {
+  const send = () => Promise.reject(new Error("Power cut"));
+  await expect(run({ ...deps, mailer: { ...deps.mailer, send } })).rejects.toThrow("Power cut");
+}
+
+const listRecipients = (kind: string) => deps.mails.filter((mail) => mail.kind === kind).map(({ to }) => to.personId);
+
+async function answerWithReturn() {
   await deps.nominate(1);
   await answerStage(deps, nominationId, { outcome: "returned", reasons: [{ reason: "Thiếu chữ ký" }] });
+}
+
+async function returnDossier() {
+  await answerWithReturn();
   await awaitRevision(deps, { ...revision, taskToken: "first" });
+}
+
+async function draftDecision() {
+  await deps.nominate(1, { route: aRoute(["decision"]) });
+  await draftDecisionForGroup(deps, {
+    id: decisionId,
+    seasonId: "dot-xuat",
+    award: "MERIT_CHAIR",
+    actor: { kind: "system" },
+  });
 }
 
 describe("a passed deadline", () => {
@@ -101,37 +125,75 @@ describe("an early timeout", () => {
     expect(await deps.stage(1)).toMatchObject({ taskToken: "next", escalations: 0 });
   });
 
-  it("asks no new officer to correct a dossier that is on hold", async () => {
+  it.each([
+    ["in time", "2022-10-20", () => Promise.resolve()],
+    ["on hold", "2022-10-26", () => freezeAsDesk(deps, nominationId)],
+  ])("asks no new officer to correct a dossier that is %s", async (_, day, prepare) => {
     await returnDossier();
-    await freezeAsDesk(deps, nominationId);
+    await prepare();
     const role = { role: "officer", organisationId: "htx-po-ko", personId: "chu-tich", from: "2020-01-01" };
     await deps.importRegistryFile(RegistryFile.parse({ roles: [role] }));
     const sentCount = deps.mails.length;
 
-    goTo("2022-10-26");
+    goTo(day);
     await escalateRevision(deps, revision);
     await awaitRevision(deps, revision);
     expect(deps.mails.slice(sentCount)).toEqual([]);
   });
 });
 
+describe("a step that died before its email, in an outage that outlasted its timeout", () => {
+  it.each([
+    ["tells the unit what to correct", () => Promise.resolve(), ["hoa"]],
+    ["asks for no correction during a hold", () => freezeAsDesk(deps, nominationId), []],
+  ])("%s", async (_, prepare, expected) => {
+    await answerWithReturn();
+    await cutOff((failing) => awaitRevision(failing, revision));
+    await prepare();
+
+    goTo("2022-10-20");
+    await escalateRevision(deps, revision);
+    await awaitRevision(deps, revision);
+    expect(listRecipients("returned")).toEqual(expected);
+  });
+
+  it("asks for the check of the scores", async () => {
+    const before = await deps.nominate(1);
+    const check = { allianceId: "lm-gia-lai", due: "2022-10-17T16:59:59.999Z" };
+    const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
+    const scoreSheet = { at: deps.clock.now(), lines, check };
+    await deps.nominations.save({ before, after: { ...before, scoreSheet }, events: [] });
+    await cutOff((failing) => openStage(failing, stage));
+
+    goTo("2022-10-16");
+    await timeOut();
+    await openStage(deps, stage);
+    expect(listRecipients("scores-asked")).toEqual(["binh"]);
+  });
+
+  it("leaves the request to sign to the sweep", async () => {
+    await draftDecision();
+    await cutOff((failing) => requestSignature(failing, { decisionId, taskToken: "first" }));
+
+    goTo("2022-11-15");
+    await escalateSignature(deps, { decisionId });
+    await requestSignature(deps, { decisionId, taskToken: "next" });
+    await sweep();
+    expect(listRecipients("sign-asked")).toEqual(["chu-tich"]);
+  });
+});
+
 describe("a signer whose deadline has moved", () => {
-  const decisionId = anId("d", 1);
   const timeOutSignature = () => escalateSignature(deps, { decisionId });
   const freeze = () => freezeAsDesk(deps, nominationId);
 
   it.each([
     ["a timeout", timeOutSignature],
     ["a timeout of a blocked draft", () => freeze().then(timeOutSignature)],
+    ["a restart", () => Promise.resolve()],
     ["a restart of a blocked draft", freeze],
   ])("keeps his only link after %s", async (_, interrupt) => {
-    await deps.nominate(1, { route: aRoute(["decision"]) });
-    await draftDecisionForGroup(deps, {
-      id: decisionId,
-      seasonId: "dot-xuat",
-      award: "MERIT_CHAIR",
-      actor: { kind: "system" },
-    });
+    await draftDecision();
     await requestSignature(deps, { decisionId, taskToken: "first" });
     await freeze();
     goTo("2022-10-14");
