@@ -87,9 +87,23 @@ export function detectLegacyFont(text: string): LegacyFont | undefined {
  * @example convertLegacyFont("NguyÔn ThÞ Hång") // "Nguyễn Thị Hồng"
  */
 export function convertLegacyFont(text: string, font: LegacyFont | undefined = detectLegacyFont(text)): string {
-  if (font === undefined || unicodeLetter.test(text)) return text;
+  if (unicodeLetter.test(text)) return convertWithRetypedHorn(text);
+  if (font === undefined) return text;
   const converted = text.replace(words, wordDecoders[font]);
   return font === "tcvn3" ? restoreInitials(converted) : converted;
+}
+
+/** Only TCVN3 gives these: a sign or an accented capital in a word, or "ư" before a vowel that never follows it. */
+const tcvn3Garble = /\p{L}[¡-¬®µ-¾×÷Þþß]|[§®]\p{L}|\p{Ll}[Æ-Ý]|ư[êëìíî]/u;
+
+/** Office hides TCVN3's "ư", so people retype it in Unicode. Any other Unicode letter leaves the text as it is. */
+function convertWithRetypedHorn(text: string): string {
+  if (!tcvn3Garble.test(text)) return text;
+  const encoded = text.replaceAll("ư", "\u00ad").replaceAll("Ư", "¦");
+  const hasGarbledWord = (text.match(words) ?? []).some(
+    (word) => tcvn3Garble.test(word) && isVietnameseSyllable(decodeTcvn3(word)),
+  );
+  return hasGarbledWord && detectLegacyFont(encoded) === "tcvn3" ? convertLegacyFont(encoded, "tcvn3") : text;
 }
 
 /** Capitalises a word such as "ánh", which TCVN3 cannot, where every other word has a capital. */

@@ -69,6 +69,9 @@ describe("legacy fonts", () => {
     ["Tæ tr\u00adëng tæ sÊy", "Tổ trưởng tổ sấy"],
     ["VËn ®éng 45 hé trång cµ phª.", "Vận động 45 hộ trồng cà phê."],
     ["NGUYÔN V¡N HïNG", "NGUYỄN VĂN HÙNG"],
+    ["NguyÔn ThÞ Hư¬ng", "Nguyễn Thị Hương"],
+    ["Vò ThÞ Thư", "Vũ Thị Thư"],
+    ["Phan Cưêng", "Phan Cường"],
     ["Lª Ngäc ¸nh", "Lê Ngọc Ánh"],
     ["Nguyeãn Thò Hoàng Ñaøo", "Nguyễn Thị Hồng Đào"],
     ["TRAÀN VAÊN ÑÖÙC", "TRẦN VĂN ĐỨC"],
@@ -89,6 +92,13 @@ describe("legacy fonts", () => {
   ])("leaves %s alone", (text) => {
     expect(detectLegacyFont(text)).toBeUndefined();
   });
+
+  it.each(["Chư Sê", "Lưu Lâi", "Cư Bön", "Chưa có 5 m² ao cá", "Mưa «Sao Mai»®", "Đơn vị có ThÞ"])(
+    "keeps the Unicode text %s, even in a row in TCVN3",
+    (text) => {
+      expect([convertLegacyFont(text), convertLegacyFont(text, "tcvn3")]).toEqual([text, text]);
+    },
+  );
 
   it("converts typed text before its soft hyphens are removed", () => {
     expect(Line.parse(" L\u00adu V¨n §øc ")).toBe("Lưu Văn Đức");
