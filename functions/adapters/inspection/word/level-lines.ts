@@ -120,10 +120,14 @@ function readStyle(shape: WordElement, property: string): string | undefined {
 /** A line of 13 or 14 point type on A4, and the room above and below its small letters. */
 const typedLine = { characters: 80, heightPoints: 16, marginPoints: 4 };
 
+/** Words on both sides of a slash, of which one is often struck out. A paper's number offers no choice. */
+const choice = /^(?!số).*\p{L}{2} ?\/ ?\p{L}{2}|không đồng ý/iu;
+
 /** Estimates whether a level line runs through the text of its paragraph, and so may strike something out. */
 export function mayStrikeText(lines: readonly WordElement[], text: string): boolean {
   const hasWords = /[\p{L}\d]/u.test(text);
-  if (lines.length === 0 || !hasWords || isLetterheadText(text)) return false;
+  if (lines.length === 0 || !hasWords) return false;
+  if (isLetterheadText(text) && !choice.test(text.trim())) return false;
 
   const { characters, heightPoints, marginPoints } = typedLine;
   const textHeight = Math.ceil(text.trim().length / characters) * heightPoints;

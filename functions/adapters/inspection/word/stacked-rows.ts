@@ -13,6 +13,10 @@ const mark: WordBlock = { kind: "paragraph", spans: [{ kind: "omission", omitted
 /** A number with its unit, or a tick. A list's label, such as "1. Cà phê", is neither. */
 const figure = /^(?!\d+[.)] )[-+–(<>≤≥~ ]{0,3}\d.{0,24}$|^[x✓✔☑☒]$/iu;
 
+/** These count as figures too: "đạt 820 tấn", a yes or no, a grade, or an award. */
+const resultInWords =
+  /^(?:đạt|vượt|tăng|giảm|trên|hơn|gần|khoảng) \d|^(?:có|không|chưa|đạt|tốt|khá|xuất sắc|hoàn thành|(?:bằng|giấy) khen)$/iu;
+
 /** A longer line may wrap in Word, and so stand beside several lines of the next cell. */
 const maxUnwrappedLength = 30;
 
@@ -64,7 +68,7 @@ function isStackedBesideRows(cell: WordCell): boolean {
 
 function isMostlyFigures(stack: Stack): boolean {
   const texts = listTexts(stack).filter((text) => !/^[-–—.…]*$/u.test(text));
-  return texts.filter((text) => figure.test(text)).length > texts.length / 2;
+  return texts.filter((text) => figure.test(text) || resultInWords.test(text)).length > texts.length / 2;
 }
 
 /** Letterheads and signatures are laid out as tables too. */

@@ -41,9 +41,20 @@ it.each([
   expect(show("Tốt / Khá", drawn)).toEqual(["Tốt / Khá[Drawing or line: see the original]"]);
 });
 
-it.each(["HTX SUỐI MÂY", "Độc lập - Tự do - Hạnh phúc", "Số: 12/BC", "Gia Lai, ngày 1 tháng 3 năm 2022"])(
-  "does not take a line to strike out %s",
+it.each([
+  "HTX SUỐI MÂY",
+  "Độc lập - Tự do - Hạnh phúc",
+  "Số: 12/BC",
+  "Số: 12-BC/HTX",
+  "T/M HỘI ĐỒNG",
+  "Gia Lai, ngày 1 tháng 3 năm 2022",
+])("does not take a line to strike out %s", (text) => {
+  expect(show(text, drawing(shape("line", 0), 8))).toEqual([text]);
+});
+
+it.each(["ĐỒNG Ý / KHÔNG ĐỒNG Ý", "Đề nghị tặng: Bằng khen / Cờ thi đua"])(
+  "marks a line through the choice %s",
   (text) => {
-    expect(show(text, drawing(shape("line", 0), 8))).toEqual([text]);
+    expect(show(text, drawing(shape("line", 0), 8))).toEqual([`${text}[Drawing or line: see the original]`]);
   },
 );

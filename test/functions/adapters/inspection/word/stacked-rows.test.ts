@@ -60,3 +60,12 @@ it.each([
   const rows = [merged("restart", first, "", "Hồ tiêu") + cell("820"), merged("continue") + cell("310")];
   expect(show(cell("Mục") + cell("Tấn"), ...rows).isMarked).toBe(isMarked);
 });
+
+it.each([
+  ["Doanh thu", "Cà phê", "đạt 820 tấn"],
+  ["Nộp thuế", "Bị kỷ luật", "Không"],
+  ["Giám đốc", "Kế toán", "BẰNG KHEN"],
+])("does not take a first row of %s, %s and %s for headings or signatures", (first, second, result) => {
+  const { rows } = show(cell(first, second) + cell("", result), cell("Khác") + cell("5"));
+  expect(rows).toEqual([`${first}|`, `${second}|${result}`, "Khác|5"]);
+});
