@@ -198,9 +198,10 @@ it("shows a paper on a phone's screen as soon as the dossier is unfolded", async
   const nominee = page.locator("form.ballot section").first();
   await nominee.locator("summary").click();
 
-  const firstPaper = nominee.frameLocator("iframe").locator(".papers summary").first();
+  // This nominee typed a long report, which must not hide its files.
+  const minutes = nominee.frameLocator("iframe").locator(".papers summary", { hasText: "Biên bản" });
   const isAboveBar = async () => {
-    const [paper, bar] = [(await firstPaper.boundingBox())!, (await page.locator(".tally").boundingBox())!];
+    const [paper, bar] = [(await minutes.boundingBox())!, (await page.locator(".tally").boundingBox())!];
     return paper.y > 0 && paper.y + paper.height < bar.y;
   };
   await expect.poll(isAboveBar, { timeout: 30_000 }).toBe(true);

@@ -32,14 +32,18 @@ type Props = FilesProps & {
   readonly opensReport: boolean;
 };
 
-/** Beside an uploaded report, a longer typed one would push the other papers out of sight. */
+/** A longer typed report would push the papers after it out of sight. */
 const maxUnfoldedChars = 300;
 
-/** Renders the report, and then one fold for each other document, in which its files can be read. */
+/** Renders the typed report, and one fold for each document, in which its files can be read. */
 export function DocumentFolds({ achievements, files, at, opensReport }: Props) {
   const { language } = usePageContext();
   const reportSlot = findReportSlot(files, achievements);
-  const foldsText = opensReport && reportSlot !== undefined && achievements.length > maxUnfoldedChars;
+  const isTextLong = achievements.length > maxUnfoldedChars;
+  const foldsText = isTextLong && opensReport && reportSlot !== undefined;
+  const endsWithText = isTextLong && !opensReport;
+
+  const text = achievements !== "" && <AchievementsFold text={achievements} open={!foldsText} />;
   const renderFold = (slot: Slot) => (
     <DocumentFold
       title={slots[slot][language]}
@@ -51,9 +55,10 @@ export function DocumentFolds({ achievements, files, at, opensReport }: Props) {
   return (
     <>
       {reportSlot && renderFold(reportSlot)}
-      {achievements !== "" && <AchievementsFold text={achievements} open={!foldsText} />}
+      {!endsWithText && text}
       {files.length === 0 && <p>{reviewMessages[language].noFiles}</p>}
       {slotNames.filter((slot) => slot !== reportSlot).map(renderFold)}
+      {endsWithText && text}
     </>
   );
 }
