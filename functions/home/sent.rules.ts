@@ -30,7 +30,7 @@ import { taskMessages } from "./home.messages.ts";
 /** Something that a person has sent on, and where it is now. */
 export type SentRow = {
   readonly title: string;
-  /** The award, or what a decision amends. */
+  /** The award, what a decision amends, or her part in a vote. */
   readonly caption?: string;
   readonly href: string;
   readonly status: string;
@@ -161,6 +161,7 @@ export const describeSigned = (decisions: readonly Decision[], language: Languag
 export const describeOpened = (sessions: readonly SessionSummary[], now: Instant, language: Language): SentRow[] =>
   sessions.slice(0, maxSentRows).map(({ id, title, state, closesAt }) => ({
     title,
+    caption: taskMessages[language].openedByYou,
     href: routes.session(id),
     status:
       state === "open" && closesAt > now
