@@ -214,6 +214,16 @@ it("finishes the first step for a visitor whose own upload was refused", async (
   expect(await currentStep(page)).toBe("Step 2 of 6");
 });
 
+it("shows the next role and its button on a phone's first screen", async () => {
+  await using visit = await openBrowserPage(browser, host.url, { locale: "en-US" });
+  const { page } = visit;
+  await page.goto("/_local/tour");
+  await press(page, "Do this step for me");
+  await page.waitForLoadState();
+  expect(await isOnScreen(page, "Read and answer")).toBe(true);
+  expect(await findPageProblems(page)).toEqual([]);
+});
+
 it("leads back to the tour from its stalled example", async () => {
   await using visit = await openBrowserPage(browser, host.url, { locale: "en-US" });
   const { page } = visit;

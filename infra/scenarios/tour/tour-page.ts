@@ -58,7 +58,7 @@ export function renderTourPage(props: Props): string {
 </head>
 <body>
 <header class="site"><div class="bar">${brand}${renderLanguageSwitch(language, tourPath)}</div></header>
-<main class="board">
+<main class="${progress.step === "submit" ? "board" : "board tour-begun"}">
 <div class="ceremony opening">
 <div><p class="over">${messages.caption}</p><h1>${messages.title}</h1><p class="lead">${messages.lead}</p></div>
 ${sampleCertificate}

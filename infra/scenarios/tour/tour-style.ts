@@ -48,6 +48,13 @@ html:has(.preparation), .preparation { display: block; min-block-size: 0; backgr
   .tour .track > li:not(.is-yours) .facts { display: none; }
   .tour .track > li:not(:last-child) { padding-block-end: 0.5rem; }
   .tour .track > li::before { display: none; }
+  /* The introduction fills a phone's screen, so every later step would look like the first. */
+  .tour-begun .opening :is(.over, .lead), .tour-begun .tour .track { display: none; }
+  .tour-begun :is(.opening h1, .turn h2) { font-size: var(--text-lg); }
+  .turn .acts { column-gap: 1rem; }
+  .turn .acts .plain { font-size: var(--text-sm); }
+  .tour-begun .ceremony.opening { padding-block: 1rem 3.6rem; }
+  .tour-begun .track:first-child + :is(.turn, .ending) { margin-block-start: calc(var(--pad) * -1); border: 0; }
 }
 @media (min-width: 60rem) {
   main > .ceremony.opening { grid-template-columns: minmax(0, 1fr) 19rem; padding-block: 1.4rem 4rem; }
