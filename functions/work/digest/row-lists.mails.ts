@@ -28,14 +28,14 @@ export type DigestSection = {
 export type DigestPart = MailBlock | DigestSection;
 
 /** How many rows of each list show news, are filled with older work, and have their details. */
-type Cut = Readonly<Record<"news" | "filled" | "detailed", number>>;
+type Cut = Readonly<Record<"news" | "filled" | "detailed", number>> & { readonly isText?: boolean };
 
 const maxHtmlRows = 15;
 const filledHtmlRows = 5;
 const tenToOne = Array.from({ length: maxNamed }, (_, index) => maxNamed - index);
 
 const htmlCut = (news: number): Cut => ({ news, filled: Math.min(news, filledHtmlRows), detailed: Infinity });
-const textCut = (rows: number, detailed: number): Cut => ({ news: rows, filled: rows, detailed });
+const textCut = (rows: number, detailed: number): Cut => ({ news: rows, filled: rows, detailed, isText: true });
 
 /** Programs search the plain text for a nominee, so it loses details before names. */
 const textCuts = [
@@ -62,14 +62,22 @@ export function renderToFit(
 function cutSection({ heading, rows, noun, restUrl }: DigestSection, cut: Cut): MailBlock[] {
   if (rows.length === 0) return [];
 
-  const lists = [...Map.groupBy(rows, ({ list }) => list).values()].map((list) => cutList(list, cut));
+  const candidates = cut.isText ? rows.filter(mayBeNamedInText) : rows;
+  const lists = [...Map.groupBy(candidates, ({ list }) => list).values()].map((list) => cutList(list, cut));
   const kept = new Map(lists.flatMap((list) => list.map((row, place) => [row, shortenRow(row, place, cut)])));
   const omitted = rows.filter((row) => !kept.has(row));
 
-  const rest =
-    omitted.length > 0 ? { text: `và ${sumSizes(omitted) ?? "những"} ${noun} khác`, url: restUrl } : undefined;
+  const count = `${sumSizes(omitted) ?? "những"} ${noun}`;
+  const restText = kept.size > 0 ? `và ${count} khác` : `Còn ${count} đã báo trong thư trước.`;
+  const rest = omitted.length > 0 ? { text: restText, url: restUrl } : undefined;
   return [...heading, { kind: "rows", rows: rows.flatMap((row) => kept.get(row) ?? []), rest }];
 }
+
+/**
+ * A program of the first release posts its answer to the link of the newest email that names the nominee. An older
+ * review may have a link of its own, whereas a link to several reviews refuses that answer.
+ */
+const mayBeNamedInText = ({ list, hasNews }: DigestRow): boolean => list !== "review" || hasNews;
 
 function cutList(list: readonly DigestRow[], { news, filled }: Cut): DigestRow[] {
   if (list[0]?.isEssential) return list.slice(0, maxNamed);
