@@ -21,8 +21,8 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
-import type { WaitHistory } from "#schemas/values/wait.ts";
+import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
+import { stopsHolder, type WaitHistory } from "#schemas/values/wait.ts";
 import { extendedDueDate } from "#schemas/values/working-days.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 
@@ -59,9 +59,6 @@ export function createVoteObstacleMarker(
   };
 }
 
-/** A leader can record a conference, but others must add a place or a voter. */
-const stopsHolder = ({ voteObstacle }: Obstacle): boolean => voteObstacle === "places" || voteObstacle === "recusals";
-
 /** The holder could not open the vote until now, so the delay is not his. The end of a block gives time of its own. */
 async function planTimeToVote(
   { clock, nominations }: ObstacleDeps,
@@ -78,8 +75,15 @@ async function planTimeToVote(
 
 /** Lists and the API do not read a cluster's seats, so they need this mark to name the desk in place of its leader. */
 function findSmallCluster(season: Season, vote: VoteConditions, now: Instant): Obstacle {
-  const canGrow = season.allianceId === undefined && vote.cluster !== undefined && !vote.canOnlyMeet;
-  return canGrow && countMissingVoters(vote, now) > 0 ? { voteObstacle: "voters" } : {};
+  const { cluster, seats, canOnlyMeet } = vote;
+  if (!cluster || canOnlyMeet || season.allianceId !== undefined) return {};
+
+  // A leader's vacant seat is a stall of its own, which must name that seat.
+  const hasLeader = seats.some(
+    (seat) =>
+      seat.role === "cluster-voter" && seat.organisationId === cluster.leader && isInForce(seat, toLocalDate(now)),
+  );
+  return hasLeader && countMissingVoters(vote, now) > 0 ? { voteObstacle: "voters" } : {};
 }
 
 async function findObstacles(deps: ObstacleDeps, season: Season, body: SessionBody): Promise<Obstacles> {

@@ -68,6 +68,10 @@ const moreTimeReasons: ReadonlySet<DeadlineExtension["reason"]> = new Set([
   "obstacle-removed",
 ]);
 
+/** A leader can record a conference, but others must add a place or a voter. */
+export const stopsHolder = ({ voteObstacle }: Pick<WaitHistory, "voteObstacle"> = {}): boolean =>
+  voteObstacle !== undefined && voteObstacle !== "conference";
+
 /** Whether an extension only gives the same holder more time for the same step. */
 export const isMoreTime = ({ reason }: Pick<DeadlineExtension, "reason">): boolean => moreTimeReasons.has(reason);
 

@@ -9,6 +9,7 @@ import { formatStallReason } from "#functions/work/stalls/stalls.messages.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { isVoteObstacle } from "#schemas/values/wait.ts";
 import { isWorkingHour } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat, seatKey } from "#schemas/work/obligation.ts";
 import { sendNewMails } from "./send-new-mails.ts";
@@ -48,21 +49,32 @@ async function buildNotices(deps: TellDeps, key: string, group: readonly FoundSt
   const [oldest] = group;
   if (!oldest) return [];
   const { stall, wait } = oldest;
-  const { nomination, seat } = wait;
-  const organisation = seat && (await deps.registry.findOrganisation(seat.organisationId));
-  const place = seat && [registryMessages.vi.roleNames[seat.role], organisation?.name].filter(Boolean).join(", ");
+  const { nomination } = wait;
+  const place = await loadPlace(deps, oldest);
   const names = group.slice(0, maxNamedDossiers).map((one) => labelNominee(one.wait.nomination.nominee));
   const rest = group.length > names.length ? ` ${longListMessages.vi.others(group.length - names.length)}` : "";
   const since = formatShortDate(toLocalDate(stall.since));
   const notice = {
     id: `stalled-${deps.hasher(`${key} ${stall.nominationId} ${stall.since}`).slice(0, 24)}`,
-    subject: `Hồ sơ vướng, cần người quản trị: ${place ?? labelNominee(nomination.nominee)}`,
+    subject: `Hồ sơ vướng, cần người quản trị: ${place?.title ?? labelNominee(nomination.nominee)}`,
     rowName: group.length > 1 ? `${group.length} hồ sơ đang vướng` : labelNominee(nomination.nominee),
-    summary: `Cần gỡ vướng${organisation ? ` ở ${organisation.name}` : ""}. ${formatStallReason(stall, wait, "vi")}.`,
+    summary: `Cần gỡ vướng${place?.name === undefined ? "" : ` ở ${place.name}`}. ${formatStallReason(stall, wait, "vi")}.`,
     names,
     taskSubjectId: nomination.id,
     body: `${formatStallReason(stall, wait, "vi")}. Hồ sơ đang chờ, sớm nhất từ ${since}: ${names.join("; ")}${rest}.`,
     button: { label: "Mở hồ sơ để gỡ vướng", url: deps.publicUrl + routes.nomination(nomination.id) },
   };
   return [notice];
+}
+
+type Place = { readonly name: string | undefined; readonly title: string };
+
+/** Names where a stall must be mended. A cluster that cannot vote lacks nothing at its leader's seat. */
+async function loadPlace({ registry }: TellDeps, { stall, wait }: FoundStall): Promise<Place | undefined> {
+  const { seat, vote } = wait;
+  if (vote?.cluster && isVoteObstacle(stall.kind)) return { name: vote.cluster.name, title: vote.cluster.name };
+  if (!seat) return undefined;
+
+  const name = (await registry.findOrganisation(seat.organisationId))?.name;
+  return { name, title: [registryMessages.vi.roleNames[seat.role], name].filter(Boolean).join(", ") };
 }

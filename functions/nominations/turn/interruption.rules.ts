@@ -6,6 +6,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { awaitsUnblocking, isDuplicate } from "#schemas/rules/blocks.rules.ts";
 import { deadlineFacts, objectionDeadline } from "#schemas/rules/deadline.rules.ts";
+import { stopsHolder } from "#schemas/values/wait.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { administratorSeat, type Deadline, deskSeat } from "#schemas/work/obligation.ts";
@@ -102,8 +103,7 @@ export function findVoteObstacle(
   { holder, since, wait }: ListedNomination,
   stageDeadline: Deadline | undefined,
 ): Interruption | undefined {
-  const isObstructed = wait?.voteObstacle !== undefined && wait.voteObstacle !== "conference";
-  if (!isObstructed || holder?.role !== "cluster-voter") return undefined;
+  if (!stopsHolder(wait) || holder?.role !== "cluster-voter") return undefined;
 
   // The administrators have this task from the start, so it never passes on.
   const deadline = stageDeadline && { ...stageDeadline, passesOn: undefined };

@@ -92,6 +92,27 @@ it("the leader of a cluster that has grown gets her task before the next sweep",
   expect((await loadTasks(deps, signedInAs("an-lam-dong"))).rows).toMatchObject([{ kind: "clusterSession" }]);
 });
 
+async function keepOnlyVoter(personId: string) {
+  const others = sampleRegistry.roles.filter((seat) => seat.role === "cluster-voter" && seat.personId !== personId);
+  await load({ roles: others.map((seat) => ({ ...seat, until: "2022-09-01" })) });
+}
+
+it("a leader's vacant seat is not shown as the desk's, although voters are missing too", async () => {
+  await keepOnlyVoter("an-gia-lai");
+  await deps.nominate(1, "kon-tum", inCluster);
+  await sweepDeadlines(deps);
+  expect(await readNamedPeople(1)).toEqual([]);
+});
+
+it("the administrator's email about missing voters names the cluster, not its leader", async () => {
+  await keepOnlyVoter("an-lam-dong");
+  await deps.nominate(1, "kon-tum", inCluster);
+  await sweepDeadlines(deps);
+  expect(deps.mails.map(({ subject }) => subject)).toContain(
+    `Hồ sơ vướng, cần người quản trị: ${sampleRegistry.clusters[0]!.name}`,
+  );
+});
+
 const readLinks = async (who: string) =>
   parsePage(await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } }))).links;
 
@@ -210,8 +231,8 @@ it("a leader who cannot open the vote is not reported as silent", async () => {
   expect((await deps.nominations.find(id))?.wait).toEqual({ voteObstacle: "recusals" });
 });
 
-it("a leader gets five working days once the vote is possible", async () => {
-  await setMembers(3);
+it.each([2, 3])("the leader of a cluster of %i gets five working days once the vote is possible", async (members) => {
+  await setMembers(members);
   await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] });
   const { id } = await deps.nominate(1, "lam-dong", inCluster);
   deps.setNow("2022-11-21T03:00:00.000Z");
