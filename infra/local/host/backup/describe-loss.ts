@@ -52,7 +52,7 @@ function describeLaterDecisions({ withFile, withoutFile, isLastKnown }: LaterDec
   }
   if (!isLastKnown) {
     lines.push(
-      `If ${lines.length > 0 ? "another" : "a"} decision was issued after this backup, restore again with its sealed PDF in SIGNED_PDFS=FOLDER, or with its number, such as LAST_DECISION=07/2022. Otherwise that number is used twice.`,
+      `If ${lines.length > 0 ? "another" : "a"} national decision was issued after this backup, restore again with its sealed PDF in SIGNED_PDFS=FOLDER, or with its number, such as LAST_DECISION=07/2022. Otherwise that number is used twice.`,
     );
   }
   return lines.length > 0 ? lines : ["No national decision number was used after this backup."];
