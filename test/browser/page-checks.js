@@ -126,7 +126,9 @@ const rawTextProblems = () =>
  * page is searched only for the keys of units and people. Folded text counts. A key that is meant belongs in `<code>`.
  */
 const registryKeyProblems = () => {
-  const isKey = document.documentElement.lang === "vi" ? /^[a-z]+(-[a-z\d]+)+$/ : /^(htx|lien-minh|lm|p)(-[a-z\d]+)+$/;
+  // The pages of executions show an engineer the machines' own English names.
+  const isVietnamese = document.documentElement.lang === "vi" && !location.pathname.startsWith("/_local/executions");
+  const isKey = isVietnamese ? /^[a-z]+(-[a-z\d]+)+$/ : /^(htx|lien-minh|lm|p)(-[a-z\d]+)+$/;
   // A long address is split at its break points, and its parts would look like keys.
   const { body } = document.cloneNode(true);
   for (const breakPoint of body.querySelectorAll("wbr")) breakPoint.remove();

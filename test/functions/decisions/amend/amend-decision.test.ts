@@ -107,7 +107,7 @@ describe("amending an issued decision", () => {
 
   it("is listed as a revocation, not as an award, among what the chairman has signed", async () => {
     const revoking = await completeAmendment(aRevocation(await createPublishedDecision(1)));
-    expect(describeSigned([revoking], "vi")[0]?.title).toMatch(/^Thu hồi/u);
+    expect(describeSigned([revoking], "vi")[0]?.caption).toMatch(/^Thu hồi/u);
   });
 
   it("still offers the reviewer the decision's list on a revoked awardee's page", async () => {
