@@ -1,3 +1,4 @@
+import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import {
   buildNominationMail,
   nominationFactsBlock,
@@ -102,7 +103,8 @@ export const takeOverMail = (context: NominationMailContext, { id, due }: PassOn
   );
 
 /** Builds the email that asks an administrator to appoint a signer in the chairman's place. */
-export function appointSignerMail({ id, due, openedAt }: Decision, to: Person, publicUrl: string): Mail {
+export function appointSignerMail(decision: Decision, to: Person, publicUrl: string): Mail {
+  const { id, due, openedAt } = decision;
   const mail = buildMail(to, {
     id: `take-over-${id}-${to.id}`,
     kind: "escalated",
@@ -117,7 +119,7 @@ export function appointSignerMail({ id, due, openedAt }: Decision, to: Person, p
   });
   return holdForDigest(mail, {
     rowName: "Cần cử người ký thay",
-    summary: `Một quyết định đã quá hạn ký ${formatDay(due ?? openedAt)}.`,
+    summary: `${decisionCaption(decision, "vi")} · Quyết định đã quá hạn ký ${formatDay(due ?? openedAt)}.`,
     taskSubjectId: id,
   });
 }

@@ -31,6 +31,10 @@ it.each(kinds.filter((kind) => unwrap(notices[kind]).includes(sampleReason)))(
   },
 );
 
+it("says which award's decision needs a signer, because several may be late together", () => {
+  expect(unwrap(digestOf([notices["appoint signer"], other]))).toContain("Cần cử người ký thay Cờ thi đua");
+});
+
 it("sends a lone notice whole, and no longer held", () => {
   const mail = digestOf([notices.moved]);
   expect(mail).toMatchObject({ kind: "daily", subject: notices.moved.subject, html: notices.moved.html });
