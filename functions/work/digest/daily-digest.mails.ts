@@ -35,6 +35,7 @@ import {
   sortNotices,
 } from "./held-notices.mails.ts";
 import { type DigestPart, type DigestRow, renderToFit } from "./row-lists.mails.ts";
+import { relinkBody } from "./stored-notice.rules.ts";
 import { buildTaskRows } from "./task-rows.mails.ts";
 
 /** Builds the id of a person's daily digest email. One id per person and day makes sending idempotent. */
@@ -83,7 +84,7 @@ function buildWorkMail(facts: Addressed, digest: DailyDigest, held: readonly Mai
 function buildNewsMail(facts: Addressed, notices: readonly Mail[]): Mail | undefined {
   const [first, ...others] = notices;
   if (!first) return undefined;
-  if (others.length === 0) return { ...buildEnvelope(facts, first.subject), text: first.text, html: first.html };
+  if (others.length === 0) return { ...buildEnvelope(facts, first.subject), ...relinkBody(first, facts.publicUrl) };
 
   const totals = listResultTotals(notices);
   const lead = totals.length > 0 ? `Kết quả khen thưởng: ${totals.join(", ")}` : first.subject;

@@ -1,9 +1,18 @@
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
+const matchButtonUrl = ({ text }: Mail): RegExpExecArray | undefined =>
+  [...text.matchAll(/^(https?:\/\/[^/\s]+)(\/\S*)$/gmu)].at(-1);
+
 /** Drops the origin, because the site's address may have changed since the email was held. */
-export const findButtonPath = ({ text }: Mail): string | undefined =>
-  [...text.matchAll(/^https?:\/\/[^/\s]+(\/\S*)$/gmu)].at(-1)?.[1];
+export const findButtonPath = (mail: Mail): string | undefined => matchButtonUrl(mail)?.[2];
+
+/** Returns the whole body, with its links leading to the site's present address. */
+export function relinkBody(mail: Mail, publicUrl: string): Pick<Mail, "html" | "text"> {
+  const heldOrigin = matchButtonUrl(mail)?.[1] ?? publicUrl;
+  const relink = (body: string) => body.replaceAll(`${heldOrigin}/`, `${publicUrl}/`);
+  return { text: relink(mail.text), html: relink(mail.html) };
+}
 
 /** A deputy's result leads to the only page that she can open. */
 export const isForReaderWithoutAccount = (mail: Mail): boolean =>
