@@ -166,7 +166,7 @@ const maxExplainedResults = 10;
 function buildResultBlocks(session: Session): MailBlock[] {
   const isLong = session.candidates.length > maxExplainedResults;
   const totals: MailBlock[] = isLong ? [{ kind: "list", items: listTotals(session) }] : [];
-  const groups = groupByOutcome(isLong ? listExceptions(session) : finalResults(session));
+  const groups = groupByOutcome(listNamedResults(session));
   return [
     ...totals,
     ...groups.flatMap(([outcome, results]): MailBlock[] => {
@@ -202,10 +202,17 @@ function listTotals(session: Session): string[] {
 const listExceptions = (session: Session): FinalResults =>
   findFailedQuorum(session) ? [] : finalResults(session).filter(({ outcome }) => outcome !== "chosen");
 
+const listNamedResults = (session: Session): FinalResults =>
+  session.candidates.length > maxExplainedResults ? listExceptions(session) : finalResults(session);
+
 /** The digest's row would omit the request for a new session. */
 function holdUnlessAsked(mail: Mail, session: Session, isAsked: boolean, lines = summariseResults(session, 1)): Mail {
   if (needsNewSession(session) && isAsked) return mail;
-  return holdForDigest(mail, { rowName: mail.subject, summary: lines.join("\n") });
+
+  const names = listNamedResults(session)
+    .slice(0, maxExplainedResults)
+    .map(({ name }) => name);
+  return holdForDigest(mail, { rowName: mail.subject, summary: lines.join("\n"), names });
 }
 
 const summariseResults = (session: Session, maxNames: number): string[] => [

@@ -6,6 +6,10 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 export type DigestRow = MailRow & {
   /** Each list is cut by itself, so that a long one hides nothing of another. */
   readonly list: string;
+  /** Divides its list further in the plain text. */
+  readonly textList?: string;
+  /** The plain text counts it, but must not name it. */
+  readonly isUnnamedInText?: boolean;
   readonly hasNews: boolean;
   /** How many things it stands for. Undefined if they come from a queue that was not read to its end. */
   readonly size: number | undefined;
@@ -27,20 +31,41 @@ export type DigestSection = {
 
 export type DigestPart = MailBlock | DigestSection;
 
-/** How many rows of each list show news, are filled with older work, and have their details. */
-type Cut = Readonly<Record<"news" | "filled" | "detailed", number>> & { readonly isText?: boolean };
+type Cut = {
+  /** How many rows of each list show news. */
+  readonly news: number;
+  /** Older work fills each list to this many rows. */
+  readonly filled: number;
+  /** How many rows of each list have their details. */
+  readonly detailed: number;
+  /** How many nominees a row about several names. */
+  readonly namesPerRow: number;
+  readonly isText?: boolean;
+};
 
 const maxHtmlRows = 15;
 const filledHtmlRows = 5;
 const tenToOne = Array.from({ length: maxNamed }, (_, index) => maxNamed - index);
 
-const htmlCut = (news: number): Cut => ({ news, filled: Math.min(news, filledHtmlRows), detailed: Infinity });
-const textCut = (rows: number, detailed: number): Cut => ({ news: rows, filled: rows, detailed, isText: true });
+const htmlCut = (news: number): Cut => ({
+  news,
+  filled: Math.min(news, filledHtmlRows),
+  detailed: Infinity,
+  namesPerRow: 0,
+});
+const textCut = (rows: number, detailed: number, namesPerRow = maxNamed): Cut => ({
+  news: rows,
+  filled: rows,
+  detailed,
+  namesPerRow,
+  isText: true,
+});
 
-/** Programs search the plain text for a nominee, so it loses details before names. */
+/** Programs search the plain text for a nominee, so it loses details, then the names within a row, then rows. */
 const textCuts = [
   ...[Infinity, ...tenToOne].map((detailed) => textCut(maxNamed, detailed)),
-  ...tenToOne.map((rows) => textCut(rows, 0)),
+  ...tenToOne.map((namesPerRow) => textCut(maxNamed, 0, namesPerRow)),
+  ...tenToOne.map((rows) => textCut(rows, 0, 0)),
 ];
 
 /** Renders each form of the body with the mildest cut that makes it fit. */
@@ -62,22 +87,22 @@ export function renderToFit(
 function cutSection({ heading, rows, noun, restUrl }: DigestSection, cut: Cut): MailBlock[] {
   if (rows.length === 0) return [];
 
-  const candidates = cut.isText ? rows.filter(mayBeNamedInText) : rows;
-  const lists = [...Map.groupBy(candidates, ({ list }) => list).values()].map((list) => cutList(list, cut));
+  const lists = splitIntoLists(rows, cut).map((list) => cutList(list, cut));
   const kept = new Map(lists.flatMap((list) => list.map((row, place) => [row, shortenRow(row, place, cut)])));
   const omitted = rows.filter((row) => !kept.has(row));
 
-  const count = `${sumSizes(omitted) ?? "những"} ${noun}`;
-  const restText = kept.size > 0 ? `và ${count} khác` : `Còn ${count} đã báo trong thư trước.`;
+  const count = sumSizes(omitted) ?? "những";
+  const restText = kept.size > 0 ? `và ${count} ${noun} khác` : `Còn ${count} hồ sơ chờ ý kiến.`;
   const rest = omitted.length > 0 ? { text: restText, url: restUrl } : undefined;
   return [...heading, { kind: "rows", rows: rows.flatMap((row) => kept.get(row) ?? []), rest }];
 }
 
-/**
- * A program of the first release posts its answer to the link of the newest email that names the nominee. An older
- * review may have a link of its own, whereas a link to several reviews refuses that answer.
- */
-const mayBeNamedInText = ({ list, hasNews }: DigestRow): boolean => list !== "review" || hasNews;
+function splitIntoLists(rows: readonly DigestRow[], { isText }: Cut): DigestRow[][] {
+  if (!isText) return [...Map.groupBy(rows, ({ list }) => list).values()];
+
+  const named = rows.filter(({ isUnnamedInText }) => !isUnnamedInText);
+  return [...Map.groupBy(named, ({ list, textList = "" }) => `${list} ${textList}`).values()];
+}
 
 function cutList(list: readonly DigestRow[], { news, filled }: Cut): DigestRow[] {
   if (list[0]?.isEssential) return list.slice(0, maxNamed);
@@ -87,7 +112,7 @@ function cutList(list: readonly DigestRow[], { news, filled }: Cut): DigestRow[]
 }
 
 function shortenRow(row: DigestRow, place: number, cut: Cut): MailRow {
-  const names = row.names?.slice(0, cut.news);
+  const names = row.names?.slice(0, cut.namesPerRow);
   const hasDetails = row.keepsDetails === true || row.isEssential === true || place < cut.detailed;
   return hasDetails ? { ...row, names } : { name: row.name, url: row.url, names };
 }

@@ -2,10 +2,10 @@ import { decisionCaption } from "#functions/decisions/document/decision-names.ru
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
-import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
+import { buildReviewPath, urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
 import type { MailRow } from "#functions/platform/mails/mail-body.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
-import { isLate, sortByDeadline, type Task, type TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
+import { dueOf, isLate, sortByDeadline, type Task, type TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -20,12 +20,17 @@ export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: str
   const dossiers = rows.filter(isDossierWork).flatMap(({ tasks }) => tasks);
   const hasOlderDossiers = dossiers.some((task) => !arrivals.includes(task));
   const entries = rows.flatMap((row) => (isDossierWork(row) ? splitByDossier(row) : row));
+  const hasNews = ({ tasks }: TaskRow) => tasks.some((task) => news.includes(task));
+  const hasSeveralReviews = dossiers.filter(({ kind }) => kind === "review").length > 1;
 
   return sortByDeadline(entries).map((entry) => ({
-    ...(isDossierWork(entry) ? describeDossier(entry) : describeOtherWork(entry)),
+    ...(isDossierWork(entry) ? describeDossier(entry, now) : describeOtherWork(entry)),
     url: publicUrl + findPath(entry),
     deadline: describeDeadline(entry, now),
-    hasNews: entry.tasks.some((task) => news.includes(task)),
+    hasNews: hasNews(entry),
+    // A program of the first release posts its answer to the link of the newest email that names the nominee. A link
+    // to several reviews refuses that answer, whereas an older review may have a link of its own.
+    isUnnamedInText: entry.kind === "review" && hasSeveralReviews && !hasNews(entry),
     isNew: hasOlderDossiers && entry.tasks.some((task) => arrivals.includes(task)),
   }));
 }
@@ -40,15 +45,18 @@ function splitByDossier({ tasks, hasMore }: TaskRow): TaskRow[] {
   );
 }
 
-function describeDossier({ kind, subject, nomination, tasks, hasMore }: TaskRow): Omit<DigestRow, "hasNews"> {
+function describeDossier(row: TaskRow, now: Instant): Omit<DigestRow, "hasNews"> {
+  const { kind, subject, nomination, tasks, hasMore } = row;
   const { name, award } = subject;
   const [act] = workLabels.vi[kind];
   const size = hasMore ? undefined : tasks.length;
   const lapseDay = kind === "revision" && nomination ? findLapseDay(nomination) : undefined;
   return {
     list: kind,
+    // Ten reminders would otherwise hide every new dossier from a program.
+    textList: urgencyForDueDate(dueOf(row), now),
     size,
-    name: tasks.length > 1 ? nameAmong(nomination?.nominee.name ?? name, size, "người") : shorten(name),
+    name: tasks.length > 1 ? nameAmong(nomination?.nominee.name ?? name, size, "người") : name,
     detail: award === undefined ? act : `${act} · ${decisionCaption({ award }, "vi")}`,
     notes: lapseDay ? [nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi"))] : [],
   };

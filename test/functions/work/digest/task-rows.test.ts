@@ -74,7 +74,7 @@ it("only counts an older review in the text, so that a program still finds that 
   const mail = digestOf([], [aTask("review", 1, { ...old, ...dueOn("07") }), aTask("review", 2)]);
   expect(listRowNames(mail)).toEqual(named(1, 2));
   expect(mail.text).not.toContain("Số 1");
-  expect(unwrap(mail)).toContain("QUÁ HẠN Còn 1 hồ sơ đã báo trong thư trước.");
+  expect(unwrap(mail)).toContain("QUÁ HẠN Còn 1 hồ sơ chờ ý kiến.");
 });
 
 it("gives a people list one row, which opens the list", () => {

@@ -1,0 +1,35 @@
+import { expect, it } from "vitest";
+import { aTask, countWords, digestOf, dueOn, numbers, old, unwrap } from "./sample-digests.ts";
+import { buildSampleNotices } from "./sample-notices.ts";
+
+it("names an older review if it is the only one, because the email's link then takes its answer", () => {
+  const { text, link } = digestOf([], [aTask("review", 1, old), aTask("objection", 2)]);
+  expect(link?.soleReview).toBeDefined();
+  expect(text).toContain("HTX Số 1");
+});
+
+it("names a new dossier behind ten that are nearly due", () => {
+  const nearlyDue = numbers(10).map((number) => aTask("review", number, dueOn("12")));
+  expect(digestOf([], [...nearlyDue, aTask("review", 11)]).text.match(/HTX Số/gu)).toHaveLength(11);
+});
+
+it("gives a dossier's long name whole", () => {
+  const name = `${"Hợp tác xã ".repeat(12)}Pô Kô`;
+  expect(unwrap(digestOf([], [aTask("review", 1, { name })]))).toContain(name);
+});
+
+it("names ten new dossiers however many nominees other work concerns", () => {
+  const name = "Hợp tác xã sản xuất, thương mại và dịch vụ nông nghiệp Thành Công";
+  const otherWork = (["overdue", "objection", "councilSession", "silentReviewer"] as const).flatMap((kind) =>
+    numbers(10, 100).map((number) => aTask(kind, number, { ...old, name: `${name} ${number}` })),
+  );
+  const mail = digestOf([], [...otherWork, ...numbers(10).map((number) => aTask("review", number))]);
+  expect(mail.text.match(/HTX Số/gu)).toHaveLength(10);
+  expect(countWords(mail)).toBeLessThanOrEqual(600);
+});
+
+it.each(["result opener", "result voter", "result deputy"])("names each winner once in the notice “%s”", (kind) => {
+  const notices = buildSampleNotices();
+  const text = unwrap(digestOf([notices[kind], notices.withdrawn]));
+  expect(text.match(/Trần Văn Bình|Võ Thị Lan/gu)).toEqual(["Trần Văn Bình", "Võ Thị Lan"]);
+});
