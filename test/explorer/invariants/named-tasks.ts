@@ -43,6 +43,9 @@ const activeWaits = [
 /** Under any other heading, a stage waits for ballots, the public, the system or the removal of an obstacle. */
 const activeHeadings = [...activeWaits.map((key) => turnMessages.vi[key]), ...Object.values(stallMessages.vi.delays)];
 
+/** A task states either its delay or the deadline that it missed. */
+const latePhrases = ["Quá hạn", taskMessages.vi.missed];
+
 /**
  * Compares traces with home pages. Somebody whom a dossier names has its task, and is called late if the dossier is.
  * The person responsible for an interruption's task is named. A task may take one sweep to reach its person.
@@ -85,7 +88,7 @@ async function findMissingTask(
   if (kinds.length === 0 || trace.people.length === 0) return undefined;
 
   const matches = ({ kind, text }: Task) =>
-    kinds.includes(kind) && (!trace.isLate || text.includes(taskMessages.vi.missed));
+    kinds.includes(kind) && (!trace.isLate || latePhrases.some((phrase) => text.includes(phrase)));
   for (const person of trace.people) if ((await readTasks(person)).some(matches)) return undefined;
 
   const names = trace.people.map((person) => describePerson(world, person)).join(" and ");
