@@ -34,11 +34,11 @@ export const ofSeasons: Disturbances = {
     },
   ],
   "enter, move and clear the council's day": [
-    4,
+    // Few waiting records are national, so a usual weight left whole runs without a day.
+    20,
     (aim) => {
-      const { chooser, nomination, day } = aim;
-      const stagesLeft = nomination?.route.slice(nomination.current) ?? [];
-      if (!stagesLeft.some(({ name }) => name === "council-vote")) return false;
+      const { chooser, isProvincial, day } = aim;
+      if (isProvincial || !findSeason(aim)) return false;
 
       const days = [day(chooser.integer("entered", 30, 60)), day(chooser.integer("moved", 0, 60)), [""]];
       // Half of the time the day stays, so that later episodes meet it.
