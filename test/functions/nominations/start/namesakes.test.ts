@@ -152,7 +152,7 @@ describe("people of one name in one unit", () => {
     const { text } = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("council-1"))));
     expect(text).toContain(`${name} (Giám đốc)`);
     expect(text).toContain(`${name} (Thủ kho)`);
-    expect(deps.mails.at(-1)?.text).toContain(`${name} (Thủ kho) (Kon Tum)`);
+    expect(deps.mails.at(-1)?.text).toContain(`${name} (Thủ kho)\n  HTX Pô Kô · Kon Tum`);
   });
 });
 
