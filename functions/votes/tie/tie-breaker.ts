@@ -1,5 +1,6 @@
 import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { chairPolicy } from "#schemas/catalogue/reminder-policy.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
@@ -114,7 +115,9 @@ export async function followTieBreakerSeat(
     deps.registry.listSeatsByPerson(wait.chairId, toLocalDate(now)),
   ]);
   const ownLinks = links.filter(({ personId }) => personId === wait.chairId);
-  const isRequestOnItsWay = ownLinks.length === 0;
+  // A former holder has no link either, once her address has been erased.
+  const isSeated = wait.seat ? await holdsSeat(deps, wait.chairId, wait.seat, toLocalDate(now)) : seats.length > 0;
+  const isRequestOnItsWay = ownLinks.length === 0 && isSeated;
   if (isRequestOnItsWay || selectCurrentLinks(ownLinks, seats).length > 0) return session;
 
   const chair = await findTieBreaker(deps, session);

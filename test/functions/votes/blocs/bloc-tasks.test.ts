@@ -81,9 +81,10 @@ it("does not offer the desk to reassign a submission that only the province can 
 });
 
 it.each([
-  ["a successor", "binh", "lm-kon-tum"],
-  ["the same reviewer after a merger", "lan", "lm-gia-lai"],
-])("asks %s about a tie once the asked seat has ended", async (_who, personId, organisationId) => {
+  ["a successor", "binh", "lm-kon-tum", false],
+  ["the successor of a reviewer whose address was erased", "binh", "lm-kon-tum", true],
+  ["the same reviewer after a merger", "lan", "lm-gia-lai", false],
+])("asks %s about a tie once the asked seat has ended", async (_who, personId, organisationId, isErased) => {
   const nominees = range(1, 3);
   for (const unit of nominees) await deps.nominate(unit);
   await deps.openVote("can-bo-1", nominees);
@@ -103,6 +104,7 @@ it.each([
   await deps.importRegistryFile(RegistryFile.parse({ roles: [...roles, ...ended] }));
   const clusters = [aBloc(1, range(1, 6), { allianceId: organisationId })];
   await deps.registry.saveEdit({ clusters }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
+  if (isErased) await deps.links.revoke(deps.sessionId, "address-changed");
   for (let sweeps = 0; sweeps < 2; sweeps += 1) await reconcileSessions(deps);
   const [, token = "", ...more] = deps.mailedTokens("chair");
   expect([deps.mails.at(-1)?.to.personId, more]).toEqual([personId, []]);
