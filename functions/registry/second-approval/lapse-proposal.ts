@@ -33,7 +33,13 @@ export async function followUpLapse(deps: LapseDeps, proposal: Proposal): Promis
   const lapsed = proposalLapsedMail(proposal, proposer, deps.publicUrl);
   if ((await deps.mailer.has(lapsed.id)) || (await loadProposalState(deps, proposal)) !== "lapsed") return;
   const renewed = proposal.renewal === "allowed" ? await renewProposal(deps, proposal, proposer) : undefined;
-  await deps.mailer.send(...(renewed ?? [lapsed]));
+  if (renewed) await deps.mailer.send(...renewed);
+  else if (await hasSeat(deps, proposer)) await deps.mailer.send(lapsed);
+}
+
+/** A proposer without a seat can neither open her proposal nor make another, so she is not told. */
+async function hasSeat({ clock, registry }: LapseDeps, { id }: Person): Promise<boolean> {
+  return (await registry.listSeatsByPerson(id, toLocalDate(clock.now()))).length > 0;
 }
 
 /** Keeps `at`, so that waiting for the lapse ends no affiliation. Returns the emails to send. */
@@ -52,8 +58,9 @@ async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person
   if (approvers.length === 0 || (await loadProposalState(deps, proposal)) !== "waiting") return undefined;
   const from = proposal.from === undefined ? undefined : await deps.registry.findPerson(proposal.from);
   const names = approvers.map(({ person }) => person.name);
+  const isProposerTold = await hasSeat(deps, proposer);
   const mails = [
-    proposalLapsedMail(proposal, proposer, deps.publicUrl, names),
+    ...(isProposerTold ? [proposalLapsedMail(proposal, proposer, deps.publicUrl, names)] : []),
     ...(await buildApprovalMails(deps, proposal, from, approvers)).map(markRenewed),
   ];
   const facts = proposalLogFacts(proposal, from);
