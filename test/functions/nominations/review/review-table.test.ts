@@ -123,7 +123,9 @@ it("shows a dossier that arrives behind a long list on the first page, and pages
   expect(queue.querySelector(".queue tbody strong")?.textContent).toBe("63");
   expect(queue.textContent).toContain("HTX Số 63");
   await sendDailyDigestNow(deps, signedInAs("desk").person, "again");
-  expect(deps.mails.findLast(({ to }) => to.personId === "desk")?.text).toMatch(/63 hồ sơ chờ ý kiến.*chỉ nêu\smột\sphần/su);
+  expect(deps.mails.findLast(({ to }) => to.personId === "desk")?.text).toMatch(
+    /63 hồ sơ chờ ý kiến.*chỉ nêu\smột\sphần/su,
+  );
   const first = await open();
   expect(first.text).toMatch(/Kon Tum: 63 hồ sơ chờ ý kiến.*HTX Số 63/su);
   const { location } = await open([...first.served, ...agree]);
