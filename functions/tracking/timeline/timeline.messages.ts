@@ -63,7 +63,6 @@ export const timelineMessages = defineMessages({
       revoked: "Thu hồi khen thưởng",
       closed: "Kết thúc",
     },
-    voteHandedOver: "Chuyển người xử lý",
     forUnit: {
       "question-answered": "Người lập hồ sơ trả lời thay đơn vị",
       scored: "Người lập hồ sơ nhập điểm tự chấm của đơn vị",
@@ -158,7 +157,6 @@ export const timelineMessages = defineMessages({
       revoked: "Award revoked",
       closed: "Ended",
     },
-    voteHandedOver: "Handed over",
     forUnit: {
       "question-answered": "The writer answered for the unit",
       scored: "The writer entered the unit’s own scores",

@@ -129,9 +129,6 @@ function eventTitle({ kind, facts, actor }: NominationEvent, language: Language)
   const isOnUnitsBehalf = actor.kind === "person" && actor.role !== "officer";
   if (isOnUnitsBehalf && (kind === "question-answered" || kind === "scored")) return messages.forUnit[kind];
 
-  // The usual title speaks of an appraisal, but a vote changes hands too, as when a meeting's record is sent.
-  if (kind === "reassigned" && facts["stage"] === "cluster-vote") return messages.voteHandedOver;
-
   const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
   return paper ? messages.sent[paper] : messages.events[kind];
 }

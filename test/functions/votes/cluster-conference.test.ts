@@ -98,15 +98,6 @@ function regulate(changes: object) {
   });
 }
 
-it("does not call a sent record a new appraisal in the dossier's history", async () => {
-  await record(["1:4", "none:2"]);
-  await send();
-
-  const { text } = parsePage(await showDossier(deps, request("desk", undefined, anId("n", 1))));
-  expect(text).toContain("Chuyển người xử lý");
-  expect(text).not.toContain("Chuyển nơi khác thẩm định");
-});
-
 it("counts a conference once the desk confirms it, and `verify` notices a later change", async () => {
   await expect(record(["1:4", "none:2"], { who: "an-kon-tum" })).rejects.toThrow(NotFound);
   await record(["1:4", "none:2"]);
