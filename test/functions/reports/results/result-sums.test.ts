@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { formatResultsProse } from "#functions/reports/results/results-prose.rules.ts";
 import { loadResultsReport } from "#functions/reports/results/show-results.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -26,6 +27,9 @@ it("counts each stage's first answer, its return reasons and its duration", asyn
   await deps.nominate(4, "gia-lai");
   // Monday to Thursday.
   deps.setNow("2022-10-13T02:00:00.000Z");
+  // A vote is late if it was not opened by its deadline.
+  const overdue = (await deps.nominations.find(anId("n", 2)))!;
+  await escalateStage(deps, { nominationId: overdue.id, visit: overdue.visit });
   const reasons = [{ slot: "minutes", reason: "Thiếu dấu." } as const, { reason: "Ghi rõ năm." }];
   const twice = [...reasons, { slot: "minutes", reason: "Thiếu chữ ký." } as const];
   await answer(1, { outcome: "returned", reasons: twice });

@@ -24,7 +24,7 @@ it("tells a runner-up's officer the certificate that is proposed, not the flag",
     email: JSON.stringify(nominationFactsBlock({ nomination, season: blocSeason, to, publicUrl: deps.publicUrl })),
     list: parsePage(await listNominations(deps, request)).text,
     status: parsePage(await showDossier(deps, request)).text,
-    home: describeSentDossiers([nomination], new Map(), nomination.since, "vi")[0]?.title,
+    home: describeSentDossiers([nomination], new Map(), nomination.since, "vi")[0]?.caption,
     board: describeDossier(nomination, "vi"),
   };
   expect(told).toEqual({
