@@ -326,6 +326,12 @@ function correctHolder(released: Record<string, unknown>, { waitsFor }: Record<s
   return { holder: { ...holder, people: expect.arrayContaining(holder.people) } };
 }
 
+/** Earlier releases titled a lost vote as if it were still to come. */
+function correctLostVoteTitle(released: object) {
+  const corrected = JSON.stringify(released).replaceAll('"title":"Chưa được chọn"', '"title":"Không được chọn"');
+  return JSON.parse(corrected) as Record<string, unknown>;
+}
+
 /** Earlier releases gave a nomination with an objection its stage's deadline, and not that of the desk's answer. */
 function correctObjected({ before, host }: Upgraded, id: string) {
   const objected = before.find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION")?.["objected"];
@@ -362,7 +368,7 @@ describe.each(samples)(
         const hasOwnDue = name === "format-1-open-vote" && answer["waitsFor"] === "signature";
         const expected = withQueuedMailsSent(isInOffice || mayMove || isInVote || hasOwnDue ? undated : facts);
         expect(answer).toMatchObject({
-          ...expected,
+          ...correctLostVoteTitle(expected),
           ...correctHolder(facts, answer),
           ...correctObjected(upgraded, id),
         });
