@@ -366,9 +366,9 @@ describe.each(samples)(
         const isInVote = answer["waitsFor"] === "ballots";
         // Format 1 gave an awardee another deadline than its decision, which the pages show.
         const hasOwnDue = name === "format-1-open-vote" && answer["waitsFor"] === "signature";
-        const expected = withQueuedMailsSent(isInOffice || mayMove || isInVote || hasOwnDue ? undated : facts);
+        const expected = correctLostVoteTitle(isInOffice || mayMove || isInVote || hasOwnDue ? undated : facts);
         expect(answer).toMatchObject({
-          ...correctLostVoteTitle(expected),
+          ...withQueuedMailsSent(expected),
           ...correctHolder(facts, answer),
           ...correctObjected(upgraded, id),
         });
