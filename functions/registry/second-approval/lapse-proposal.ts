@@ -54,8 +54,10 @@ async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person
     renewal: withHeads.length > before.length ? "heads" : "council",
     expires: dueAfterWorkingDays(at, seatRules.workingDaysToAgree),
   };
+
   const approvers = await findSecondApprovers(deps, proposal);
   if (approvers.length === 0 || (await loadProposalState(deps, proposal)) !== "waiting") return undefined;
+
   const from = proposal.from === undefined ? undefined : await deps.registry.findPerson(proposal.from);
   const names = approvers.map(({ person }) => person.name);
   const isProposerTold = await hasSeat(deps, proposer);
@@ -63,6 +65,7 @@ async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person
     ...(isProposerTold ? [proposalLapsedMail(proposal, proposer, deps.publicUrl, names)] : []),
     ...(await buildApprovalMails(deps, proposal, from, approvers)).map(markRenewed),
   ];
+
   const facts = proposalLogFacts(proposal, from);
   const event = { kind: "proposal-renewed", at, actor: { kind: "system" }, facts } as const;
   await deps.seatChanges.save(proposal, event, mails.slice(0, maxQueuedMails));
