@@ -29,13 +29,13 @@ import {
 } from "./daily-digest.rules.ts";
 import {
   buildNoticeParts,
-  buildNoticeRow,
+  buildRequestRow,
   dropRepeatedRequests,
   listResultTotals,
   sortNotices,
 } from "./held-notices.mails.ts";
 import { type DigestPart, type DigestRow, renderToFit } from "./row-lists.mails.ts";
-import { relinkBody } from "./stored-notice.rules.ts";
+import { relinkBody, withTaskSubject } from "./stored-notice.rules.ts";
 import { buildTaskRows } from "./task-rows.mails.ts";
 
 /** Builds the id of a person's daily digest email. One id per person and day makes sending idempotent. */
@@ -55,7 +55,8 @@ export function buildDailyDigestMail(
   digest: DailyDigest | undefined,
   held: readonly MailRecord[],
 ): Mail | undefined {
-  const notices = sortNotices(dropRepeatedRequests(held.flatMap(({ waiting }) => waiting ?? [])));
+  const mails = held.flatMap(({ waiting }) => (waiting ? withTaskSubject(waiting) : []));
+  const notices = sortNotices(dropRepeatedRequests(mails));
   return digest ? buildWorkMail(facts, digest, notices) : buildNewsMail(facts, notices);
 }
 
@@ -66,7 +67,7 @@ function buildWorkMail(facts: Addressed, digest: DailyDigest, held: readonly Mai
 
   const list = selectTaskList(digest, requests, now);
   const unlisted = requests.filter((request) => !list.news.some((task) => isAskedBy(task, request)));
-  const rows = [...buildTaskRows(list, publicUrl, now), ...unlisted.map((one) => buildNoticeRow(one, publicUrl))];
+  const rows = [...buildTaskRows(list, publicUrl, now), ...unlisted.map((one) => buildRequestRow(one, publicUrl))];
 
   const topic = chooseTopic(digest, now);
   const named = topic.kind === "review" && digest.reviews.length > 1 ? findOnly(topic.dossiers) : undefined;
@@ -144,8 +145,8 @@ function countWork(work: readonly TaskRow[], requestCount: number): string {
 }
 
 function buildTaskParts(work: readonly TaskRow[], rows: readonly DigestRow[]): DigestPart[] {
-  const late = rows.filter(({ deadline }) => deadline?.urgency === "late");
-  const others = rows.filter((row) => !late.includes(row));
+  const late = rows.filter(({ isLate }) => isLate);
+  const others = rows.filter(({ isLate }) => !isLate);
   const noun = rows.every(({ list }) => list === "review") ? "hồ sơ" : "việc";
   const isQueueCut = work.some((row) => isDossierWork(row) && row.hasMore);
   return [

@@ -66,7 +66,13 @@ export function buildNoticeParts(
   return [{ kind: "heading", text: "Xin chúc mừng" }, ...awards, ...(followsTasks ? [] : [button]), news];
 }
 
-export function buildNoticeRow(notice: Mail, publicUrl: string): DigestRow {
+/** An escalation asks for work whose deadline somebody else has missed. */
+export const buildRequestRow = (request: Mail, publicUrl: string): DigestRow => ({
+  ...buildNoticeRow(request, publicUrl),
+  isLate: request.kind === "escalated",
+});
+
+function buildNoticeRow(notice: Mail, publicUrl: string): DigestRow {
   const essentialList = findEssentialList(notice);
   return {
     list: essentialList ?? notice.kind,

@@ -63,7 +63,8 @@ async function isNominationCurrent(
 
   // The digest's subject would count the award, although its own notice says that it is lost.
   const isLost = nomination.voidedGrantId !== undefined && mail.result?.outcome === "awarded";
-  return canReadNomination(viewer, nomination) && !isLost;
+  const isAnswered = mail.kind === "draft-reminder" && nomination.state !== "draft";
+  return canReadNomination(viewer, nomination) && !isLost && !isAnswered;
 }
 
 async function isSessionCurrent({ registry, taskSources }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {

@@ -11,6 +11,7 @@ export type DigestRow = MailRow & {
   /** The plain text counts it, but must not name it. */
   readonly isUnnamedInText?: boolean;
   readonly hasNews: boolean;
+  readonly isLate?: boolean;
   /** How many things it stands for. Undefined if they come from a queue that was not read to its end. */
   readonly size: number | undefined;
   /** Its details stay in a crowded plain text. */

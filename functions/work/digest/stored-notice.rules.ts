@@ -18,6 +18,19 @@ export function relinkBody(mail: Mail, publicUrl: string): Pick<Mail, "html" | "
 export const isForReaderWithoutAccount = (mail: Mail): boolean =>
   findButtonPath(mail)?.startsWith(routes.receipts()) === true;
 
+/** A request that was held before data format 16 names its record only in its id, its `about` or its button. */
+export function withTaskSubject(mail: Mail): Mail {
+  const { id, kind, about, rowName } = mail;
+  if (rowName !== undefined) return mail;
+
+  const decisionId = /^take-over-(d-\w{16})-/u.exec(id)?.[1];
+  if (id.startsWith("take-over-")) return { ...mail, taskSubjectId: about[0] ?? decisionId };
+
+  const isEscalation = /^(stalled|e-\w{16}-take-over)-/u.test(id);
+  const isRequest = isEscalation || kind === "draft-reminder" || kind === "earlier-award-asked";
+  return isRequest ? { ...mail, taskSubjectId: findButtonPath(mail)?.split("/").at(-1) } : mail;
+}
+
 /** Emails that were held before data format 16 may have no summary. Their opening and their reason serve instead. */
 export function readSummary(mail: Mail): string {
   const { rowName, summary, text } = mail;

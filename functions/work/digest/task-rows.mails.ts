@@ -27,6 +27,7 @@ export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: str
     ...(isDossierWork(entry) ? describeDossier(entry, now) : describeOtherWork(entry)),
     url: publicUrl + findPath(entry),
     deadline: describeDeadline(entry, now),
+    isLate: isLate(entry, now),
     hasNews: hasNews(entry),
     // A program of the first release posts its answer to the link of the newest email that names the nominee. A link
     // to several reviews refuses that answer, whereas an older review may have a link of its own.
@@ -57,6 +58,7 @@ function describeDossier(row: TaskRow, now: Instant): Omit<DigestRow, "hasNews">
     textList: urgencyForDueDate(dueOf(row), now),
     size,
     name: tasks.length > 1 ? nameAmong(nomination?.nominee.name ?? name, size, "người") : name,
+    names: tasks.map((task) => task.nomination?.nominee.name ?? task.subject.name),
     detail: award === undefined ? act : `${act} · ${decisionCaption({ award }, "vi")}`,
     notes: lapseDay ? [nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi"))] : [],
   };

@@ -51,6 +51,19 @@ it.each([
   expect(mail.text).toContain(words);
 });
 
+it("lists a request to act for somebody who is late before the work that can wait", () => {
+  const mail = digestOf([notices["take over"]], [aTask("review", 3)]);
+  expect(mail.html).toMatch(/QUÁ HẠN.*HTX Số 1.*TIẾP THEO.*HTX Số 3/u);
+});
+
+it.each(kinds)("counts “%s” as the same work or news if an earlier release held it", (kind) => {
+  const { rowName: _rowName, summary: _summary, taskSubjectId, ...stored } = notices[kind];
+  const asked = aTask("draft", 1, { digest: "never", subject: { id: taskSubjectId ?? "other", name: "HTX Số 1" } });
+  const { text } = digestOf([stored], [aTask("review", 3), asked]);
+  expect(text).toContain(taskSubjectId ? "2 việc cần làm\n" : "1 hồ sơ chờ ý kiến, 1 tin mới");
+  expect(text.includes("Làm tiếp và nộp")).toBe(taskSubjectId !== undefined);
+});
+
 it("tells a held request as a notice, and issues no link, if no work has news", () => {
   const mail = digestOf([notices["draft complete"], other], [aTask("review", 3, old)]);
   expect(listRowNames(mail)).toEqual(["HTX Số 1", "HTX Số 2"]);

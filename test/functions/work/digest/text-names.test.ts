@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { anId } from "#test/support/a-session.ts";
 import { aTask, countWords, digestOf, dueOn, numbers, old, unwrap } from "./sample-digests.ts";
 import { buildSampleNotices } from "./sample-notices.ts";
 
@@ -11,6 +12,15 @@ it("names an older review if it is the only one, because the email's link then t
 it("names a new dossier behind ten that are nearly due", () => {
   const nearlyDue = numbers(10).map((number) => aTask("review", number, dueOn("12")));
   expect(digestOf([], [...nearlyDue, aTask("review", 11)]).text.match(/HTX Số/gu)).toHaveLength(11);
+});
+
+it("names the first ten of a people list, which the HTML only counts", () => {
+  const people = numbers(12)
+    .map((number) => aTask("review", number))
+    .map((task) => ({ ...task, nomination: { ...task.nomination, listId: anId("l", 1), dossierVersion: 1 } }));
+  const mail = digestOf([], people);
+  expect([...new Set(unwrap(mail).match(/(?<=HTX Số )\d+/gu))].map(Number)).toEqual(numbers(10));
+  expect(mail.html).not.toContain("HTX Số 2");
 });
 
 it("gives a dossier's long name whole", () => {
