@@ -35,10 +35,8 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
   return {
     number: {
       ...number,
-      read: (...args) => {
-        const result = number.read(...args);
-        return "error" in result || Number.isInteger(result.value) ? result : { error: messages.numberError };
-      },
+      read: (input, name) =>
+        hasLetterSuffix(input.get(name) ?? "") ? { error: messages.numberError } : number.read(input, name, language),
     } satisfies typeof number,
     date: field.date({ label: messages.date, ...(paper.earliestDate && { min: paper.earliestDate }), max: today }),
     signer: field.personName({ label: messages.signer, maxChars: 120 }),
@@ -61,6 +59,9 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
     ),
   };
 }
+
+/** A count ignores the words after it, but `12a` is another paper than `12`. */
+const hasLetterSuffix = (text: string): boolean => /\d[ .-]?(?:\p{L}|bis)(?!\p{L})/iu.test(text);
 
 /** The decision adds the opening words and the punctuation, which a clerk may have copied too. */
 function trimCitation(text: string): string | undefined {

@@ -39,6 +39,19 @@ it("refuses to list a merit line that would print with a box", () => {
   expect(errors[0]?.message).toContain(nomination.nominee.name);
 });
 
+it.each([
+  ["12", []],
+  ["12/TTr-LMHTX", []],
+  ["12a", ["number"]],
+  ["12 B/TTr-LMHTX", ["number"]],
+  ["12k", ["number"]],
+  ["12,5", ["number"]],
+])("takes the number “%s” only if it can be printed as typed", (number, refused) => {
+  const posted = { number, date: "05/02/2026", signer: "Lê An", signsAs: "own", listed: appraised.id };
+  const { errors } = prepareForm("vi", [appraised], "2026-02-05").parse(new URLSearchParams(posted));
+  expect(errors.map(({ field }) => field)).toEqual(refused);
+});
+
 it("draws nothing if a name from the registry would print with a box", async () => {
   const organisations = sampleRegistry.organisations.map((one) => ({
     ...one,
