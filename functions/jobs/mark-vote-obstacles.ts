@@ -110,7 +110,7 @@ async function findVoterObstacles(
   const ballotOnlyIds = hasVoted ? await loadBallotOnlyIds(deps, body.cluster, waiting) : [];
   const needsConference = (id: Id) => hasVoted && !ballotOnlyIds.includes(id);
 
-  // A body that is too small cannot vote on anybody, whoever is recused.
+  // A body that is too small cannot vote on any nominee, even without recusals.
   if (season.allianceId !== undefined || electorate.length < sessionRules.minVotersForSecrecy) return new Map();
 
   const lackingVoters = ineligible.filter(({ why }) => why.kind === "not-secret" || why.kind === "out-of-reach");

@@ -162,7 +162,7 @@ export const sessionMessages = defineMessages({
       counting:
         "The votes have been counted and the results are being applied to the nominations. The result and minutes will appear here in a few minutes.",
       tied: (names: string) =>
-        `After the last round, these nominees are still tied for the last place: ${names}. The chair, or whoever replaces the chair, is asked by email to decide. The minutes will appear here afterwards.`,
+        `After the last round, these nominees are still tied for the last place: ${names}. The chair or the chair’s replacement is asked by email to decide. The minutes will appear here afterwards.`,
       cancelled: "Cancelled. The nominations will wait for another session.",
       opensLater: (at: string) => `Every member is invited by email. Voting opens at ${at}.`,
       missing: (missing, quorum) =>
