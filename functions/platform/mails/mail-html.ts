@@ -84,7 +84,7 @@ function renderRow(html: string, url: string | undefined): string {
 }
 
 function renderRowContent({ name, detail = "", deadline, notes = [], isNew }: MailRow): string {
-  const title = `<strong style="font-size:16px;color:${colours.ink}">${escapeLines(name)}</strong>`;
+  const title = `<strong style="font-size:15px;color:${colours.ink}">${escapeLines(name)}</strong>`;
   const mark = isNew ? `${emphasise("Mới", colours.ink)} · ` : "";
   const facts = [escapeLines(detail), deadline && renderDeadline(deadline)].filter(Boolean).join(", ");
   return [title, mark + facts, ...notes.map(escapeLines)].filter(Boolean).join("<br>");
