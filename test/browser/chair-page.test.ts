@@ -22,7 +22,10 @@ let browser: Browser;
 beforeAll(async () => {
   browser = await launchBrowser();
   const deps = await voteFixture({ flagsPerCluster: 4 });
-  for (const [at, province] of provinces.entries()) await deps.nominate(at + 1, province);
+  for (const [at, province] of provinces.entries()) {
+    const nominee = { kind: "collective", name: `HTX Số ${at + 1}`, organisationId: `htx-${province}` } as const;
+    await deps.nominate(at + 1, province, { nominee });
+  }
   await deps.open(1);
   const run = await startSessionWorkflow(deps, 1);
   for (let round = 1; round <= 2; round += 1) {
