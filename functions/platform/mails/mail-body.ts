@@ -42,7 +42,7 @@ const joinLines = (lines: readonly (string | false | undefined)[]): string => li
 function renderRowText({ name, detail, deadline, notes = [], isNew, names = [], url }: MailRow): string {
   const facts = (isNew ? "Mới · " : "") + [detail, deadline?.text].filter(Boolean).join(", ");
   const addsNames = names.some((one) => !name.includes(one) && !facts.includes(one));
-  const nominees = addsNames && `Danh sách chung có: ${names.join("; ")}`;
+  const nominees = addsNames && `Liên quan đến: ${names.join("; ")}`;
 
   // Programs take the first personal link of the text, which must be the button's.
   const isPersonal = url?.includes(linkTokenPlaceholder);

@@ -8,8 +8,9 @@ import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { findButtonPath } from "./stored-notice.rules.ts";
+import { asksToConfirmEntry, findButtonPath } from "./stored-notice.rules.ts";
 
 /** The page that an email's button opens. */
 type Target =
@@ -30,7 +31,7 @@ export async function selectOutdatedNews(
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
 
   // The desk may open every page, so only a request to confirm an earlier award can be outdated.
-  const doubtful = findDeskSeat(viewer) ? held.filter(({ kind }) => kind === "earlier-award-asked") : held;
+  const doubtful = findDeskSeat(viewer) ? held.filter(asksToConfirmEntry) : held;
   const areCurrent = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
   return [...doubtful.filter((_, index) => !areCurrent[index]), ...selectMovedBack(held, rows)];
 }
@@ -61,10 +62,17 @@ async function isNominationCurrent(
   const nomination = await nominations.find(id);
   if (!nomination) return true;
 
-  // The digest's subject would count the award, although its own notice says that it is lost.
-  const isLost = nomination.voidedGrantId !== undefined && mail.result?.outcome === "awarded";
   const isAnswered = mail.kind === "draft-reminder" && nomination.state !== "draft";
-  return canReadNomination(viewer, nomination) && !isLost && !isAnswered;
+  return canReadNomination(viewer, nomination) && !isOverturned(mail, nomination) && !isAnswered;
+}
+
+/** The digest's subject would count a result that a later notice takes back. */
+function isOverturned({ result }: Mail, nomination: StandingFields): boolean {
+  // A notice about several dossiers is still news of the others.
+  if (result?.nominationIds.length !== 1) return false;
+
+  const { state } = awardStanding(nomination);
+  return result.outcome === "awarded" ? state === "revoked" || state === "voided" : state === "held";
 }
 
 async function isSessionCurrent({ registry, taskSources }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {
@@ -80,7 +88,7 @@ async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail: 
   const { clock, registry, taskSources } = deps;
   const entry = await taskSources.findEarlierAwardById(id);
   const unit = entry && (await registry.findOrganisation(entry.organisationId));
-  if (!unit || (mail.kind === "earlier-award-asked" && entry.state !== "waiting")) return false;
+  if (!unit || (asksToConfirmEntry(mail) && entry.state !== "waiting")) return false;
   if (isConfirmationOf(mail, id) && entry.state === "withdrawn") return false;
 
   const alliance = await registry.findAllianceByProvince(unit.province, toLocalDate(clock.now()));

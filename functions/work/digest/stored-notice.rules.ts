@@ -18,6 +18,10 @@ export function relinkBody(mail: Mail, publicUrl: string): Pick<Mail, "html" | "
 export const isForReaderWithoutAccount = (mail: Mail): boolean =>
   findButtonPath(mail)?.startsWith(routes.receipts()) === true;
 
+/** A request to take over an earlier award shares its kind with other escalations, so only its id tells. */
+export const asksToConfirmEntry = ({ id, kind }: Pick<Mail, "id" | "kind">): boolean =>
+  kind === "earlier-award-asked" || /^e-\w{16}-take-over-/u.test(id);
+
 /** A request that was held before data format 16 names its record only in its id, its `about` or its button. */
 export function withTaskSubject(mail: Mail): Mail {
   const { id, kind, about, rowName } = mail;
@@ -26,8 +30,7 @@ export function withTaskSubject(mail: Mail): Mail {
   const decisionId = /^take-over-(d-\w{16})-/u.exec(id)?.[1];
   if (id.startsWith("take-over-")) return { ...mail, taskSubjectId: about[0] ?? decisionId };
 
-  const isEscalation = /^(stalled|e-\w{16}-take-over)-/u.test(id);
-  const isRequest = isEscalation || kind === "draft-reminder" || kind === "earlier-award-asked";
+  const isRequest = id.startsWith("stalled-") || kind === "draft-reminder" || asksToConfirmEntry(mail);
   return isRequest ? { ...mail, taskSubjectId: findButtonPath(mail)?.split("/").at(-1) } : mail;
 }
 

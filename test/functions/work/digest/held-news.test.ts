@@ -95,13 +95,3 @@ it("sends a reviewer no held news of another province's entry, or of the desk", 
   ]);
   expect(await sendDailyDigests(deps)).toEqual(["former-desk", "news-for-binh"]);
 });
-
-it("does not ask for a draft that was submitted after its reminder was held", async ({ onTestFinished }) => {
-  const deps = await homeFixture();
-  onTestFinished(() => deps.close());
-  await deps.waitAt(1, "appraisal");
-  deps.setNow("2022-10-11T01:00:00.000Z");
-  const text = `Kính gửi,\n\n${deps.publicUrl}/nominations/${anId("n", 1)}`;
-  await hold(deps, [{ ...newsFor("hoa"), kind: "draft-reminder", text }]);
-  expect(await sendDailyDigests(deps)).toEqual(["news-for-hoa"]);
-});

@@ -1,0 +1,60 @@
+import { expect, it, onTestFinished } from "vitest";
+import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
+import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
+import { homeFixture } from "#test/functions/home/home-fixture.ts";
+import { aDraft } from "#test/support/a-nomination.ts";
+import { anId } from "#test/support/a-session.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+import { now } from "./sample-digests.ts";
+import { buildSampleNotices } from "./sample-notices.ts";
+
+const notices = buildSampleNotices();
+const paper = { number: "12/QĐ-UBND", date: "2022-10-10", issuer: "UBND tỉnh Kon Tum" };
+const awarded = { state: "closed", ending: "decided" };
+const refused = { state: "closed", ending: "proposed", grantorAnswer: paper };
+const dossiers = {
+  draft: {},
+  awarded,
+  refused,
+  revoked: { ...awarded, amended: { act: "revoke", number: "09/QĐ-LMHTXVN", date: "2022-10-10" } },
+  "corrected to a grant": { ...refused, correction: { name: "HTX Số 1", award: "FLAG_VCA" } },
+};
+
+async function startWith(dossier = {}) {
+  const deps = await homeFixture();
+  onTestFinished(() => deps.close());
+  await deps.nominations.save({ after: aDraft({ id: anId("n", 1), ...dossier }), events: [] });
+  return deps;
+}
+
+async function isTold(deps, personId, notice) {
+  const outdated = await selectOutdatedNews(deps, signedInAs(personId), [buildPendingMailRecord(notice, now)]);
+  return outdated.length === 0;
+}
+
+it.each([
+  ["ended decided", "awarded", true],
+  ["ended decided", "revoked", false],
+  ["amended revoke", "revoked", true],
+  ["not granted", "refused", true],
+  ["not granted", "corrected to a grant", false],
+  ["answer corrected", "corrected to a grant", true],
+  ["draft complete", "draft", true],
+  ["draft complete", "awarded", false],
+])("tells “%s” of a dossier that is now %s: %s", async (kind, state, expected) => {
+  expect(await isTold(await startWith(dossiers[state]), "hoa", notices[kind])).toBe(expected);
+});
+
+it("tells a province of its awards although the first of them is revoked", async () => {
+  const result = { outcome: "awarded", nominationIds: [anId("n", 1), anId("n", 2)] };
+  expect(await isTold(await startWith(dossiers.revoked), "lan", { ...notices["province awarded"], result })).toBe(true);
+});
+
+it.each([
+  ["waiting", true],
+  ["withdrawn", false],
+])("asks the desk to take over an entry that is now %s: %s", async (state, expected) => {
+  const deps = await startWith();
+  await deps.enterEarlierAward(1, { state });
+  expect(await isTold(deps, "desk", notices["entry take-over"])).toBe(expected);
+});
