@@ -7,7 +7,7 @@ import {
   type NoticeRow,
 } from "#functions/platform/mails/notice.mails.ts";
 import { abridgeList, abridgeNames, maxNamed } from "#functions/platform/messages/long-list.messages.ts";
-import type { Awardee, Amendment } from "#schemas/decision.ts";
+import type { Awardee, Amendment, Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -24,13 +24,22 @@ type NoticeFacts = DecisionMailFacts & {
   readonly allianceId: string;
 };
 
-function labelAwardee(awardee: Awardee): string {
-  const nominee = { ...awardee.nominee, name: printedName(awardee) };
-  return nominee.kind === "individual" ? `${labelNominee(nominee)}, ${awardee.organisationName}` : nominee.name;
+/** An amendment's awardees keep the names of the first decision, but the linked register shows the amended ones. */
+function findCurrentName({ amends, awardees }: Decision, awardee: Awardee): string {
+  const isOwn = ({ nominationId }: Pick<Awardee, "nominationId">) => nominationId === awardee.nominationId;
+  const change = amends?.changes.find((one) => isOwn(one) && one.part === "name");
+  return change?.to ?? amends?.lines[awardees.findIndex(isOwn)]?.name ?? printedName(awardee);
 }
 
-function nameAwardees(awardees: readonly Awardee[]): Pick<NoticeRow, "names" | "rowName"> {
-  const names = awardees.map(printedName);
+function labelAwardees({ decision, awardees }: NoticeFacts): string[] {
+  return awardees.map((awardee) => {
+    const nominee = { ...awardee.nominee, name: findCurrentName(decision, awardee) };
+    return nominee.kind === "individual" ? `${labelNominee(nominee)}, ${awardee.organisationName}` : nominee.name;
+  });
+}
+
+function nameAwardees({ decision, awardees }: NoticeFacts): Pick<NoticeRow, "names" | "rowName"> {
+  const names = awardees.map((awardee) => findCurrentName(decision, awardee));
   return { rowName: abridgeList(names, "vi", 1).join(" "), names: names.slice(0, maxNamed) };
 }
 
@@ -46,9 +55,9 @@ function buildAmendmentNotice(facts: NoticeFacts, amends: Amendment, publicUrl: 
     id: `amended-${decision.id}-${allianceId}`,
     kind: amends.act === "revoke" ? "award-lost" : "notice",
     subject: `${amendmentTopics[amends.act]}: ${formatAwardeeCount(awardees)} trong Quyết định số ${formatDecisionNumber(amends.number)}`,
-    ...nameAwardees(awardees),
+    ...nameAwardees(facts),
     summary: `${amendmentTopics[amends.act]}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)}`,
-    body: `${amendmentTopics[amends.act]} của ${abridgeNames(awardees.map(labelAwardee), "vi")}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
+    body: `${amendmentTopics[amends.act]} của ${abridgeNames(labelAwardees(facts), "vi")}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
     button: { label: "Xem kết quả và tải danh sách", url: publicUrl + awardsPath({ decision: amends.decisionId }) },
   });
 }
@@ -64,14 +73,14 @@ export function buildProvinceNotice(facts: NoticeFacts, publicUrl: string): Mail
     ...buildDecisionMail("province-awarded", id, facts, `Quyết định số ${number}: ${grant}`, [
       paragraph(`Theo Quyết định số ${number} (${season.name}), địa phương của ông/bà có ${grant}. Xin chúc mừng!`),
       { kind: "button", label: "Xem kết quả và tải danh sách", url: publicUrl + path },
-      { kind: "list", items: abridgeList(awardees.map(labelAwardee), "vi") },
+      { kind: "list", items: abridgeList(labelAwardees(facts), "vi") },
     ]),
     // The decision's page would otherwise read one for each province.
     about: [],
     result: { outcome: "awarded", nominationIds: awardees.map(({ nominationId }) => nominationId) },
   };
   return holdForDigest(mail, {
-    ...nameAwardees(awardees),
+    ...nameAwardees(facts),
     summary: `${decisionCaption(decision, "vi")} · Được khen thưởng, theo Quyết định số ${number}.`,
   });
 }

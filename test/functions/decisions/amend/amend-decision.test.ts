@@ -90,6 +90,18 @@ describe("amending an issued decision", () => {
     expect(notices[0]?.summary).toContain("Lý do: Kê khai gian dối thành tích.");
   });
 
+  it("gives the province's reviewer the corrected name, in the correction and in a later revocation", async () => {
+    const original = await createPublishedDecision();
+    const roles = [{ personId: "lan", role: "reviewer", organisationId: "lm-lam-dong", from: "2022-01-01" }];
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+
+    for (const amendment of [aNameCorrection(original, "HTX Ea Kiết"), aRevocation(original)]) {
+      const { id } = await completeAmendment(amendment);
+      const notice = deps.mails.find((mail) => mail.id.includes(id) && mail.to.personId === "lan");
+      expect(notice).toMatchObject({ rowName: "HTX Ea Kiết", html: expect.stringContaining("HTX Ea Kiết") });
+    }
+  });
+
   it("revokes one award with a separate decision and leaves the issued file unchanged", async () => {
     const original = await createPublishedDecision();
     const { file } = original;

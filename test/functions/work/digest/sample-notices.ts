@@ -63,6 +63,7 @@ export function buildSampleNotices(number = 1, name = `HTX Số ${number}`, reas
     date: "2022-09-09",
     reason,
     changes: [],
+    lines: [{ name }],
   });
   const ofProvince = { season, to, awardees, number: "05/QĐ-LMHTXVN", allianceId: "lm-kon-tum" };
   const paper = { number: "12/QĐ-UBND", date: "2021-12-20", issuer: "UBND tỉnh Kon Tum" };
