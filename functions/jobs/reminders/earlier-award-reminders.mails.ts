@@ -19,6 +19,8 @@ const messages = {
   },
   "passed-on": {
     subject: "Khai báo chậm, đã chuyển người khác xác nhận",
+    // Without the body, the subject reads as if the author had been late.
+    summary: "Khai báo khen thưởng trước đây chưa được trả lời đúng hạn, nên đã chuyển người khác xác nhận.",
     body: "Khai báo của ông/bà chưa được trả lời đúng hạn, nên đã được chuyển cho người khác xác nhận thay. Ông/bà không cần làm gì thêm.",
   },
 };
@@ -51,9 +53,8 @@ export function earlierAwardReminderMail(
       },
     ],
   });
-  return holdForDigest(mail, {
-    rowName: entry.nominee,
-    summary: `${topic}.`,
-    ...(kind !== "passed-on" && { taskSubjectId: entry.id }),
-  });
+
+  const row =
+    kind === "passed-on" ? { summary: messages[kind].summary } : { summary: `${topic}.`, taskSubjectId: entry.id };
+  return holdForDigest(mail, { rowName: entry.nominee, ...row });
 }

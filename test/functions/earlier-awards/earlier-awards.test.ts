@@ -205,6 +205,8 @@ it("reminds the province three times, then asks the desk and tells the author", 
   expect(recipientsOf("Nhắc: cần xác nhận")).toEqual(["lan", "lan", "lan"]);
   expect(recipientsOf("Cần xác nhận thay")).toEqual(["desk"]);
   expect(recipientsOf("Khai báo chậm")).toEqual(["hoa"]);
+  const toAuthor = deps.mails.find(({ subject }) => subject.startsWith("Khai báo chậm"));
+  expect(toAuthor?.summary).toContain("khen thưởng trước đây chưa được trả lời đúng hạn");
   expect(await stateOf(1)).toBe("waiting");
 });
 
