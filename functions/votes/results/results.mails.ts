@@ -24,6 +24,7 @@ const messages = {
   drafted: "Với khen thưởng của Liên minh, hệ thống tự lập dự thảo quyết định và trình ký.",
   toPropose: "Các hồ sơ được chọn để trình cấp trên khen thưởng đang chờ ở trang “Việc của tôi”.",
   total: (award: string, chosen: number, all: number) => `${award}: ${chosen}/${all} được chọn.`,
+  undecidedTotal: (award: string) => `${award}: chưa có kết quả.`,
   button: "Xem kết quả và biên bản",
   next: "Biên bản có thể tải về từ trang kết quả để ký.",
   voterIntro: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu.",
@@ -194,9 +195,11 @@ function listTotals(session: Session): string[] {
   const failed = findFailedQuorum(session);
   if (failed) return [voteMessages.vi.noQuorum(failed.present, failed.mayVote, failed.quorum)];
 
-  return [...Map.groupBy(finalResults(session), resultAward)].map(([award, all]) =>
-    messages.total(shortAwardName(award).vi, all.filter(({ outcome }) => outcome === "chosen").length, all.length),
-  );
+  return [...Map.groupBy(finalResults(session), resultAward)].map(([award, all]) => {
+    const name = shortAwardName(award).vi;
+    if (all.every(({ outcome }) => outcome === "waiting")) return messages.undecidedTotal(name);
+    return messages.total(name, all.filter(({ outcome }) => outcome === "chosen").length, all.length);
+  });
 }
 
 const listExceptions = (session: Session): FinalResults =>

@@ -163,6 +163,9 @@ describe("a tie after two rounds", () => {
     await run.resume();
     expect(run.ending()?.status).toBe("SUCCEEDED");
     expect((await deps.loadSession(1)).state).toBe("announced");
+    expect(deps.mails.findLast(({ kind }) => kind === "session-announced")?.summary).toContain(
+      "Cờ thi đua: chưa có kết quả.",
+    );
     const late = await chairPage(last, choiceFields([1, 2, 3, 4], "Muộn"));
     expect([late.status, (await deps.loadSession(1)).chairDecision]).toEqual([409, undefined]);
     expect(deps.resumed.filter(({ token }) => token.startsWith("token of"))).toEqual([]);
