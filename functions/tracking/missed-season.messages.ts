@@ -4,6 +4,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const missedSeasonMessages = defineMessages({
   vi: {
     title: (closes: string) => `Đã lỡ hạn nộp ${closes}`,
+    typingEnded: (day: string) => `Hạn nhập hồ sơ giấy là ${day}, cũng đã qua.`,
     next: "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Ban Tổ chức cán bộ gia hạn đợt xét, ông/bà nộp được ngay.",
     nextInProvince:
       "Đợt xét không nhận hồ sơ nữa. Hồ sơ vẫn được lưu; nếu Liên minh HTX tỉnh gia hạn đợt xét, ông/bà nộp được ngay.",
@@ -19,6 +20,7 @@ export const missedSeasonMessages = defineMessages({
   },
   en: {
     title: (closes: string) => `The deadline of ${closes} was missed`,
+    typingEnded: (day) => `The last day for entering paper dossiers, ${day}, has passed too.`,
     next: "The season no longer accepts dossiers. This one stays saved, and you can submit it if the desk extends the season.",
     nextInProvince:
       "The season no longer accepts dossiers. This one stays saved, and you can submit it if the provincial alliance extends the season.",

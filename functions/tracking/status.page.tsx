@@ -1,3 +1,4 @@
+import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import {
   amendmentMessages,
   describeLapse,
@@ -79,7 +80,7 @@ export function ActionNotice({ notice }: NominationView) {
 
 export function MissedSeasonNotice({ season, nomination }: NominationView) {
   const { language } = usePageContext();
-  const { title, next, nextInProvince, unoffered, removed } = missedSeasonMessages[language];
+  const { title, typingEnded, next, nextInProvince, unoffered, removed } = missedSeasonMessages[language];
   if (!offersAward(season, nomination.award)) {
     const cause = season.removed ? removed : unoffered;
     return (
@@ -88,8 +89,11 @@ export function MissedSeasonNotice({ season, nomination }: NominationView) {
       </Notice>
     );
   }
+
+  const lastDay = findLastDay(season, nomination.award, nomination.writing !== undefined);
   return (
     <Notice kind="warning" title={title(formatLongDate(season.closes, language))}>
+      {lastDay > season.closes && <p>{typingEnded(formatShortDate(lastDay))}</p>}
       <p>{season.allianceId === undefined ? next : nextInProvince}</p>
     </Notice>
   );

@@ -130,6 +130,12 @@ it.each([
   for (const { subject } of listMails("escalated")) expect(subject).toContain("đã lỡ hạn 16/01/2023");
 });
 
+it("names on a missed paper draft's page the office's last day, as the reviewers' notice does", async () => {
+  await office.start(lan);
+  office.deps.setNow("2023-01-17T03:00:00.000Z");
+  expect((await office.show(mai)).text).toContain("Hạn nhập hồ sơ giấy là 16/01/2023");
+});
+
 it.each([
   ["its writer while she is there", false, ["lan"]],
   ["the reviewers once its writer has left", true, ["mai"]],
