@@ -68,7 +68,7 @@ export function buildTieBreakRequestMail(
   );
 }
 
-/** Builds the email that tells a nominator that a silent chair's tie has passed to someone else. */
+/** Tells a nominator that a silent chair was replaced. It omits the tie, because no result has been announced. */
 export function buildTiePassedOnMail(context: NominationMailContext, occasion: string): Mail {
   const mail = buildNominationMail(
     context,
@@ -85,6 +85,9 @@ export function buildTiePassedOnMail(context: NominationMailContext, occasion: s
   );
   return holdForDigest(
     mail,
-    buildDossierRow(context.nomination, "Hồ sơ chậm, đã mời người khác quyết định giữa các đối tượng xếp ngang nhau."),
+    buildDossierRow(
+      context.nomination,
+      "Hồ sơ chậm: phiên bỏ phiếu cần thêm một quyết định, đã mời người khác quyết định thay.",
+    ),
   );
 }
