@@ -140,7 +140,7 @@ export const Mail = z.object({
   result: z.object({ outcome: NoticeOutcome, nominationIds: z.array(Id) }).optional(),
   /** Set if the email tells of one award, so that a digest can name each award once, with its people. */
   grant: z.object({ title: z.string(), awardee: z.string() }).optional(),
-  /** Set if the email announces a season's last day, so that it is dropped if that day moves again. */
+  /** Set if the email is about a season's last day, so that it is dropped if that day moves. */
   lastDay: z.object({ seasonId: Slug, closes: LocalDate }).optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),

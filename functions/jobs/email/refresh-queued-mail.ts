@@ -6,6 +6,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { refreshAnnouncement } from "#functions/seasons/announce-season.ts";
 import { requestMail, requestReminderMail } from "#functions/votes/ballot/requests/requests.mails.ts";
 import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
+import { hasLastDayMoved } from "#functions/work/digest/outdated-news.ts";
 import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { NewLink } from "#schemas/auth/link.ts";
@@ -41,7 +42,7 @@ export async function refreshQueuedMail(
 }
 
 async function isNoticeOutdated(deps: WorkDeps, { kind, about, lastDay }: Mail, queuedAt: Instant): Promise<boolean> {
-  if (lastDay) return (await deps.registry.findSeason(lastDay.seasonId))?.closes !== lastDay.closes;
+  if (lastDay) return hasLastDayMoved(deps, lastDay);
   if (!["frozen", "no-place", "place-added", "reminder", "returned", "unfrozen"].includes(kind)) return false;
   // These may also be about a meeting, a decision or several dossiers.
   const nomination = await deps.nominations.find(about[0] ?? "");

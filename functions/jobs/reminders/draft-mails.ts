@@ -86,7 +86,11 @@ export async function reportAbandonedDraft(
   if (!nomination) return [];
 
   const lastDay = findLastDay(season, nomination.award, true);
-  const notice = { id: `abandoned-${mailSubjectId(nomination)}-${lastDay}`, due: endOfDay(lastDay) };
+  const notice = {
+    id: `abandoned-${mailSubjectId(nomination)}-${lastDay}`,
+    due: endOfDay(lastDay),
+    closes: season.closes,
+  };
   return buildMailsForNextWriters(deps, nomination, (context) => abandonedDraftMail(context, notice));
 }
 
@@ -97,13 +101,17 @@ export async function reportMissedSeason(
 ): Promise<Mail[]> {
   const nomination = await deps.nominations.find(id);
   if (!nomination || !season) return [];
-  const due = dueOf(work);
-  const day = toLocalDate(due);
+
+  const missed = { due: dueOf(work), closes: season.closes };
+  const day = toLocalDate(missed.due);
   const toOfficers = await buildMailsForOfficers(deps, nomination, (context) =>
-    draftMissedMail(context, { id: `missed-${mailSubjectId(nomination)}-${day}`, due }),
+    draftMissedMail(context, { ...missed, id: `missed-${mailSubjectId(nomination)}-${day}` }),
   );
   const toDesk = responsible.map(({ person: to }) =>
-    seasonMissedMail({ nomination, season, to, publicUrl: deps.publicUrl }, { id: `missed-${day}-${season.id}`, due }),
+    seasonMissedMail(
+      { nomination, season, to, publicUrl: deps.publicUrl },
+      { ...missed, id: `missed-${day}-${season.id}` },
+    ),
   );
   return [...toOfficers, ...toDesk];
 }

@@ -39,14 +39,14 @@ function buildDraftRow({ nomination }: NominationMailContext, news: string): Not
 
 const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
 
-/** `id` is the email's id without its recipient. */
-type DraftNotice = { readonly id: string; readonly due: Instant };
+/** `id` is the email's id without its recipient, and `closes` the season's last day. */
+type DraftNotice = { readonly id: string; readonly due: Instant; readonly closes: LocalDate };
 type Progress = keyof typeof progressTexts | { readonly drafts: number };
 
 /** Builds the email that reminds an officer of a draft, or of a list's drafts, before the season closes. */
 export function draftReminderMail(
   context: NominationMailContext,
-  { id, due, closes, progress }: DraftNotice & { readonly closes: LocalDate; readonly progress: Progress },
+  { id, due, closes, progress }: DraftNotice & { readonly progress: Progress },
 ): Mail {
   const { id: taskSubjectId, name, facts, url } = nameDraftOrList(context, context.nomination.listId);
   const isList = typeof progress === "object";
@@ -66,9 +66,9 @@ export function draftReminderMail(
 }
 
 /** Builds the email that tells an officer that a nearly finished draft, or some of a list's, missed the season. */
-export function draftMissedMail(context: NominationMailContext, { id, due }: DraftNotice): Mail {
+export function draftMissedMail(context: NominationMailContext, { id, due, closes }: DraftNotice): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
-  return holdWithSharedId(
+  const mail = holdWithSharedId(
     buildNominationMail(context, "escalated", id, `Hồ sơ đã lỡ hạn nộp ${formatDay(due)}: ${name}`, [
       paragraph(
         `Đợt xét đã hết hạn nhận hồ sơ. Hồ sơ chưa nộp vẫn được lưu. ${isProvincial(context.nomination) ? "Liên minh HTX tỉnh" : "Ban Tổ chức cán bộ"} đã được báo; nếu đợt xét được gia hạn, ông/bà nộp được ngay.`,
@@ -82,12 +82,13 @@ export function draftMissedMail(context: NominationMailContext, { id, due }: Dra
       `Đã lỡ hạn nộp ${formatDay(due)}. Hồ sơ vẫn được lưu, và nộp được nếu đợt xét được gia hạn.`,
     ),
   );
+  return { ...mail, lastDay: { seasonId: context.nomination.seasonId, closes } };
 }
 
 /** Builds the email that tells a reviewer that a paper draft without a writer has missed its last day. */
-export function abandonedDraftMail(context: NominationMailContext, { id, due }: DraftNotice): Mail {
+export function abandonedDraftMail(context: NominationMailContext, { id, due, closes }: DraftNotice): Mail {
   const { name, facts, url } = nameDraftOrList(context, context.nomination.listId);
-  return holdWithSharedId(
+  const mail = holdWithSharedId(
     buildNominationMail(context, "escalated", id, `Hồ sơ không còn người lập đã lỡ hạn ${formatDay(due)}: ${name}`, [
       paragraph(
         "Hồ sơ dưới đây chưa được nộp khi hết hạn, và người lập không còn giữ vai trò. Hồ sơ vẫn được lưu. Nếu muốn xét hồ sơ này, xin gia hạn đợt xét, rồi mở hồ sơ và nhận làm tiếp.",
@@ -101,10 +102,11 @@ export function abandonedDraftMail(context: NominationMailContext, { id, due }: 
       `Không còn người lập, đã lỡ hạn ${formatDay(due)}. Muốn xét, xin gia hạn đợt xét rồi nhận làm tiếp.`,
     ),
   );
+  return { ...mail, lastDay: { seasonId: context.nomination.seasonId, closes } };
 }
 
 /** Builds the email that tells a season's organiser that nearly finished drafts have missed it. */
-export const seasonMissedMail = (context: NominationMailContext, { id, due }: DraftNotice): Mail => ({
+export const seasonMissedMail = (context: NominationMailContext, { id, due, closes }: DraftNotice): Mail => ({
   ...holdWithSharedId(
     buildNominationMail(context, "escalated", id, `Có hồ sơ lỡ hạn nộp ${formatDay(due)}: ${context.season.name}`, [
       paragraph(
@@ -120,6 +122,7 @@ export const seasonMissedMail = (context: NominationMailContext, { id, due }: Dr
     { rowName: context.season.name, summary: `Có hồ sơ lỡ hạn nộp ${formatDay(due)}. Muốn nhận, xin gia hạn đợt xét.` },
   ),
   about: [],
+  lastDay: { seasonId: context.nomination.seasonId, closes },
 });
 
 /** Builds the email that reminds a unit's head to confirm its report and letter. */

@@ -74,8 +74,10 @@ export const buildRequestRow = (request: Mail, publicUrl: string): DigestRow => 
 
 function buildNoticeRow(notice: Mail, publicUrl: string): DigestRow {
   const essentialList = findEssentialList(notice);
+  // Delays share their kind with missed deadlines, and must not hide those.
+  const ordinaryList = notice.id.startsWith("passed-on-") ? "delay" : notice.kind;
   return {
-    list: essentialList ?? notice.kind,
+    list: essentialList ?? ordinaryList,
     name: notice.rowName ?? notice.subject,
     detail: readSummary(notice),
     names: notice.names,

@@ -30,8 +30,9 @@ export async function selectOutdatedNews(
   // A deputy is not in the registry, and never had a seat.
   if (viewer.seats.length === 0) return (await deps.registry.findPerson(viewer.person.id)) ? held : [];
 
-  // The desk may open every page, so only a request to confirm an earlier award can be outdated.
-  const doubtful = findDeskSeat(viewer) ? held.filter(asksToConfirmEntry) : held;
+  // The desk may open every page, so only what it is asked to do can be outdated.
+  const isRequest = (record: MailRecord) => asksToConfirmEntry(record) || record.waiting?.lastDay !== undefined;
+  const doubtful = findDeskSeat(viewer) ? held.filter(isRequest) : held;
   const areCurrent = await mapInBatches(doubtful, ({ waiting }) => isCurrent(deps, viewer, waiting));
   return [...doubtful.filter((_, index) => !areCurrent[index]), ...selectMovedBack(held, rows)];
 }
@@ -44,6 +45,7 @@ function selectMovedBack(held: readonly MailRecord[], rows: readonly TaskRow[]):
 
 async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<boolean> {
   if (!mail) return true;
+  if (mail.lastDay && (await hasLastDayMoved(deps, mail.lastDay))) return false;
 
   const target = parseTarget(mail);
   if (target.page === "nomination") return isNominationCurrent(deps, viewer, target.id, mail);
@@ -51,6 +53,13 @@ async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<b
   if (target.page === "earlier-award") return isEntryCurrent(deps, viewer, target.id, mail);
   if (target.page === "awardees-sheet") return findViewerSeat(viewer, ["reviewer"]) !== undefined;
   return target.page !== "desk";
+}
+
+export async function hasLastDayMoved(
+  { registry }: Pick<Deps, "registry">,
+  { seasonId, closes }: NonNullable<Mail["lastDay"]>,
+): Promise<boolean> {
+  return (await registry.findSeason(seasonId))?.closes !== closes;
 }
 
 async function isNominationCurrent(

@@ -35,6 +35,15 @@ it("says which award's decision needs a signer, because several may be late toge
   expect(unwrap(digestOf([notices["appoint signer"], other]))).toContain("Cần cử người ký thay Cờ thi đua");
 });
 
+it("does not reveal a tie to a nominee's unit before the result is announced", () => {
+  expect(unwrap(digestOf([notices["tie passed on"], other]))).not.toContain("ngang nhau");
+});
+
+it("shows a missed deadline behind ten delays that need nothing of the reader", () => {
+  const delays = numbers(10, 2).map((number) => buildSampleNotices(number)["silent reviewer"]);
+  expect(digestOf([...delays, notices["draft missed"]]).html).toContain("Đã lỡ hạn nộp");
+});
+
 it("sends a lone notice whole, and no longer held", () => {
   const mail = digestOf([notices.moved]);
   expect(mail).toMatchObject({ kind: "daily", subject: notices.moved.subject, html: notices.moved.html });

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -12,7 +13,7 @@ const notices = buildSampleNotices();
 const paper = { number: "12/QĐ-UBND", date: "2022-10-10", issuer: "UBND tỉnh Kon Tum" };
 const awarded = { state: "closed", ending: "decided" };
 const refused = { state: "closed", ending: "proposed", grantorAnswer: paper };
-const dossiers = {
+const dossiers: Record<string, object> = {
   draft: {},
   awarded,
   refused,
@@ -27,7 +28,7 @@ async function startWith(dossier = {}) {
   return deps;
 }
 
-async function isTold(deps, personId, notice) {
+async function isTold(deps: Awaited<ReturnType<typeof startWith>>, personId: string, notice: Mail) {
   const outdated = await selectOutdatedNews(deps, signedInAs(personId), [buildPendingMailRecord(notice, now)]);
   return outdated.length === 0;
 }
@@ -57,4 +58,15 @@ it.each([
   const deps = await startWith();
   await deps.enterEarlierAward(1, { state });
   expect(await isTold(deps, "desk", notices["entry take-over"])).toBe(expected);
+});
+
+it.each([
+  ["draft missed", "hoa"],
+  ["draft abandoned", "hoa"],
+  ["season missed", "desk"],
+])("tells “%s” only if the season has not been extended since", async (kind, personId) => {
+  const deps = await startWith();
+  const lastDay = { seasonId: "nam-2022", closes: "2022-12-31" };
+  expect(await isTold(deps, personId, { ...notices[kind], lastDay })).toBe(true);
+  expect(await isTold(deps, personId, notices[kind])).toBe(false);
 });

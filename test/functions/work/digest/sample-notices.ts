@@ -72,6 +72,7 @@ export function buildSampleNotices(number = 1, name = `HTX Số ${number}`, reas
   const answered = { ...context, nomination: { ...nomination, state: "closed", ending: "proposed", grantorAnswer } };
   const voting = [aDecidedSession(name), { ...to, personId: to.id }, publicUrl] as const;
   const closing = { id, due: "2022-10-25T16:59:59.999Z", closes: "2022-10-25" };
+  const missed = { id, due, closes: "2022-10-07" };
 
   const each = (label: string, variants: readonly string[], build: (variant: string) => Mail) =>
     Object.fromEntries(variants.map((variant) => [`${label} ${variant}`, build(variant)]));
@@ -108,9 +109,9 @@ export function buildSampleNotices(number = 1, name = `HTX Số ${number}`, reas
       { ...context, nomination: { ...nomination, listId: anId("l", number) } },
       { ...closing, progress: { drafts: 4 } },
     ),
-    "draft missed": draftMissedMail(context, { id, due }),
-    "draft abandoned": abandonedDraftMail(context, { id, due }),
-    "season missed": seasonMissedMail(context, { id, due }),
+    "draft missed": draftMissedMail(context, missed),
+    "draft abandoned": abandonedDraftMail(context, missed),
+    "season missed": seasonMissedMail(context, missed),
     ...each("silent", ["reviewer", "cluster-leader", "bloc-leader", "desk", "chairman"], (party) =>
       passedOnMail(context, { id, party, due }),
     ),
