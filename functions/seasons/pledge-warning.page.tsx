@@ -8,7 +8,7 @@ export function PledgeWarningNotice({ warning }: { readonly warning: PledgeWarni
   return (
     <>
       <input type="hidden" name={warnedFieldName} value={warning?.key ?? ""} />
-      {warning && (
+      {warning && !warning.isOnlyHinted && (
         <Notice kind="warning" title={title}>
           <p>{warning.registered === undefined ? unopened : elsewhere(warning.registered)}</p>
         </Notice>

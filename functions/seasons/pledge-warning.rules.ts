@@ -6,7 +6,15 @@ import type { Season } from "#schemas/registry/registry.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 
 /** A season requires the pledge, but nobody's would be checked. `registered` is the campaign that has them. */
-export type PledgeWarning = { readonly key: string; readonly registered: string | undefined };
+export type PledgeWarning = {
+  readonly key: string;
+  readonly registered: string | undefined;
+  /**
+   * A past year's registration can no longer be opened, so the field's hint is enough. The form still carries the key,
+   * because a program that changes the suggested year posts only once.
+   */
+  readonly isOnlyHinted: boolean;
+};
 
 /** The hidden field that holds the key of the warning that a page showed. */
 export const warnedFieldName = "warned";
@@ -23,14 +31,14 @@ export function findPledgeWarning(
   if (kind !== "annual" || input.get("pledge") !== "required" || !hasPledgedAward) return undefined;
   const ofYear = years.filter((one) => one.year === year);
   if (ofYear.some(({ campaignId }) => campaignId === input.get("campaign"))) return undefined;
-  // The registration of a past year can no longer be opened.
-  if (ofYear.length === 0 && year < yearOf(today)) return undefined;
-  return { key: ofYear[0]?.id ?? "none", registered: ofYear[0]?.name };
+
+  const isOnlyHinted = ofYear.length === 0 && year < yearOf(today);
+  return { key: ofYear[0]?.id ?? "none", registered: ofYear[0]?.name, isOnlyHinted };
 }
 
 /** A warning stops a form once. A program that posts no such field is not stopped. */
 export const isWarningUnseen = (warning: PledgeWarning | undefined, posted: URLSearchParams): boolean =>
-  warning !== undefined && (posted.get(warnedFieldName) ?? warning.key) !== warning.key;
+  warning !== undefined && !warning.isOnlyHinted && (posted.get(warnedFieldName) ?? warning.key) !== warning.key;
 
 export function withRegisteredCampaign(defaults: FieldInput, years: readonly CampaignYear[]): FieldInput {
   const ofYear = years.filter(({ year }) => String(year) === defaults["year"]);

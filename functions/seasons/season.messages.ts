@@ -24,7 +24,7 @@ export const seasonMessages = defineMessages({
       "Trong thời gian đó ai cũng gửi ý kiến được. Với khen thưởng cấp nhà nước là ít nhất 10 ngày. Để trống thì không công khai.",
     pledge: {
       ...seasonFieldMessages.vi.pledge,
-      hint: "Áp dụng cho cờ và danh hiệu thi đua của đợt xét hằng năm. Năm đã qua mà chưa mở đăng ký thì không cần giao ước. Điều 7 Luật Thi đua, khen thưởng năm 2022 không còn nêu đăng ký thi đua là căn cứ xét tặng.",
+      hint: "Áp dụng cho cờ và danh hiệu thi đua của đợt xét hằng năm, từ khi năm đó mở đăng ký. Năm đã qua mà chưa mở đăng ký thì không cần giao ước. Điều 7 Luật Thi đua, khen thưởng năm 2022 không còn nêu đăng ký thi đua là căn cứ xét tặng.",
     },
     consequence: "Từ ngày nhận hồ sơ, mọi cán bộ lập hồ sơ thấy đợt này trên trang của mình.",
     act: "Mở đợt xét",
@@ -100,7 +100,7 @@ export const seasonMessages = defineMessages({
       "Anyone may object during this time. State awards require at least 10 days. If left empty, nominees are not published.",
     pledge: {
       ...seasonFieldMessages.en.pledge,
-      hint: "This applies to the flag and the titles of an annual season. A past year without a registration needs no pledges. Article 7 of the 2022 Law on Emulation and Commendation no longer lists registration as a ground.",
+      hint: "This applies to the flag and the titles of an annual season, once its year’s registration is opened. A past year without a registration needs no pledges. Article 7 of the 2022 Law on Emulation and Commendation no longer lists registration as a ground.",
     },
     consequence: "From its first day, everyone who nominates sees the season on their own page.",
     act: "Open the season",
