@@ -1,32 +1,31 @@
 // @module-tag premerge
 
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import * as z from "zod";
+import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
+import type { SeasonHost } from "#test/journeys/season-host.ts";
 import { launchBrowser } from "./browser.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
+import { startSeasonCopy } from "./season-copy.ts";
+import type { BrowserSeason } from "./seed-browser-season.ts";
 
-const stage = inject("stage");
-const { review, appraisal, ballot, sign } = stage.links;
-
+let host: SeasonHost;
+let stage: BrowserSeason;
 let browser: Browser;
+
+// Other tests vote and approve on the shared host, which would look like the scanner's doing.
 beforeAll(async () => {
-  browser = await launchBrowser();
+  [{ host, stage }, browser] = await Promise.all([startSeasonCopy(), launchBrowser()]);
 });
-afterAll(() => browser.close());
-
-/**
- * Subjects of emails that concurrent tests cause: address confirmation codes and ballot receipts.
- */
-const unrelatedSubjects = /^(Mã xác nhận địa chỉ thư|Đã nhận phiếu của ông\/bà)/u;
-
-/** Concurrent tests cast ballots, which change the count and the sentence on the quorum. */
-const turnout = /\d+ trên \d+|Còn thiếu \d+ phiếu[^.]*\.|Đã đủ mức tối thiểu[^.]*\.[^.]*\./gu;
+afterAll(async () => {
+  await browser.close();
+  await host[Symbol.asyncDispose]();
+});
 
 /** Captures the pages of the desk and of the session's opener, all executions and the emails. */
 const snapshotState = async () => {
+  await host.settled();
   const desk = await signedInBrowser(stage.url, demoUsers.desk);
   const opener = await signedInBrowser(stage.url, demoUsers.voters["Gia Lai"]);
   const executions = await fetch(`${stage.url}/_local/executions`, {
@@ -35,22 +34,22 @@ const snapshotState = async () => {
   const mails = await fetch(`${stage.url}/_local/mail`, {
     headers: { accept: "application/json" },
   });
-  const all = z.array(z.looseObject({ subject: z.string() })).parse(await mails.json());
   return {
     pages: [
       (await desk.open(`/nominations/${stage.nominations.inStage}`)).text,
       (await desk.open("/desk")).text,
       (await desk.open("/decisions")).text,
-      (await opener.open(`/sessions/${stage.sessions.open}`)).text.replace(turnout, ""),
+      (await opener.open(`/sessions/${stage.sessions.open}`)).text,
     ],
     executions: await executions.text(),
-    mails: all.filter(({ subject }) => !unrelatedSubjects.test(subject)),
+    mails: await mails.text(),
   };
 };
 
-it.each([review, appraisal, ballot, sign])(
-  "changes nothing when a link scanner opens an emailed link, runs its scripts and follows every link",
-  async (link) => {
+it.each(["review", "appraisal", "ballot", "sign"] as const)(
+  "changes nothing when a link scanner opens an emailed %s link, runs its scripts and follows every link",
+  async (kind) => {
+    const link = stage.links[kind];
     const before = await snapshotState();
     await using visit = await openBrowserPage(browser, stage.url);
     const { page } = visit;
