@@ -3,10 +3,12 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { decideTie } from "#functions/votes/tie/decide-tie.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { startSessionWorkflow } from "#test/functions/votes/session-machine.ts";
 import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { sampleRegistry } from "#test/support/sample-registry.ts";
 import { launchBrowser } from "./browser.ts";
 import { findPageProblems } from "./find-page-problems.ts";
 import { stylesheet } from "./stylesheet.ts";
@@ -22,6 +24,11 @@ let browser: Browser;
 beforeAll(async () => {
   browser = await launchBrowser();
   const deps = await voteFixture({ flagsPerCluster: 4 });
+  // The fixture names cooperatives after their keys, which the page check refuses.
+  const organisations = sampleRegistry.organisations
+    .filter(({ kind }) => kind === "cooperative")
+    .map((unit, index) => ({ ...unit, name: `HTX Số ${index + 1}` }));
+  await deps.importRegistryFile(RegistryFile.parse({ organisations }));
   for (const [at, province] of provinces.entries()) {
     const nominee = { kind: "collective", name: `HTX Số ${at + 1}`, organisationId: `htx-${province}` } as const;
     await deps.nominate(at + 1, province, { nominee });
