@@ -54,7 +54,7 @@ export async function loadDraftResponse(deps: DraftDeps, viewer: Viewer, id: Id)
 /** Like the draft's page, it looks for a duplicate only among the unit's latest dossiers. Submitting checks them all. */
 async function loadLikelyObstacles(deps: DraftDeps, nomination: Nomination): ReturnType<typeof loadSubmitObstacles> {
   const { season, owner } = await loadSeasonAndOwner(deps.registry, nomination);
-  return loadSubmitObstacles(deps, nomination, await loadLatestNominations(deps, season, owner.id));
+  return loadSubmitObstacles(deps, nomination, { listed: await loadLatestNominations(deps, season, owner.id) });
 }
 
 export async function loadUnsettledFiles(

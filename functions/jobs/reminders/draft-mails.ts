@@ -3,9 +3,11 @@ import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.
 import { buildMailsForOfficers, buildMailsForNextWriters } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { emptyGeneratedSlots } from "#functions/nominations/letters/report-documents.rules.ts";
+import { addSharedDocuments, sharedDocumentSlots } from "#functions/nominations/people-list/people-list.rules.ts";
 import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { copyLink } from "#schemas/auth/link.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
@@ -146,9 +148,23 @@ export async function remindHead(
 }
 
 export async function loadDraftProgress(deps: ReminderDeps, draft: Nomination): Promise<DraftProgress> {
-  const { gaps, obstacles } = await loadSubmitObstacles(deps, draft);
+  const files = await loadFilesToSubmit(deps, draft);
+  const { gaps, obstacles } = await loadSubmitObstacles(deps, draft, { files });
   if (gaps.length > 0) return (await awaitsHead(deps, draft)) ? "head" : "incomplete";
   return obstacles.every(({ kind }) => kind === "season-closed") ? "complete" : "incomplete";
+}
+
+/** A row of a people list receives the shared documents only when the list is submitted. */
+async function loadFilesToSubmit(
+  { clock, nominations, peopleLists }: ReminderDeps,
+  draft: Nomination,
+): Promise<readonly DossierFile[]> {
+  const ownFiles = await nominations.listFiles(draft.id);
+  if (draft.listId === undefined) return ownFiles;
+
+  const papers = sharedDocumentSlots(draft, await peopleLists.listFiles(draft.listId));
+  const copies = addSharedDocuments(draft, ownFiles, { papers, at: clock.now() })?.files ?? [];
+  return [...ownFiles, ...copies];
 }
 
 /** Whether a draft still needs its head's confirmation. Signed copies that the officer uploaded replace it. */

@@ -15,6 +15,7 @@ export type ReminderDeps = Parameters<typeof loadSubmitObstacles>[0] &
     | "mailer"
     | "mailRecords"
     | "mode"
+    | "peopleLists"
     | "publicUrl"
     | "stalls"
     | "taskSources"

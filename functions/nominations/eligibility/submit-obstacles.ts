@@ -2,6 +2,7 @@ import { findPledgeObstacles } from "#functions/campaigns/find-pledge.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { NominationSummary, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -18,6 +19,12 @@ import { certificateObstacles, checkEligibility, type NominationObstacle, unitOb
 import { findRevokedAwardLines } from "./new-nomination.rules.ts";
 import { loadPastAwards } from "./past-awards.ts";
 
+type Preloaded = {
+  /** The owner's nominations in the season. */
+  readonly listed?: readonly NominationSummary[] | undefined;
+  readonly files?: readonly DossierFile[];
+};
+
 /**
  * Loads the gaps and obstacles that block a dossier's submission. A returned dossier may be resubmitted after its
  * season has closed.
@@ -25,7 +32,7 @@ import { loadPastAwards } from "./past-awards.ts";
 export async function loadSubmitObstacles(
   { nominations, registry, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations" | "registry">,
   nomination: Nomination,
-  preloaded?: readonly NominationSummary[],
+  preloaded: Preloaded = {},
 ): Promise<{
   readonly gaps: readonly DossierGap[];
   readonly obstacles: readonly NominationObstacle[];
@@ -33,7 +40,7 @@ export async function loadSubmitObstacles(
   readonly pressedAt?: Instant | undefined;
 }> {
   const [files, scale] = await Promise.all([
-    nominations.listFiles(nomination.id),
+    preloaded.files ?? nominations.listFiles(nomination.id),
     loadScoringScale({ registry }, nomination),
   ]);
   const gaps = findDossierGaps(buildChecklist({ nomination, files, scale }));
@@ -47,7 +54,7 @@ export async function loadSubmitObstacles(
   if (state !== "draft" && state !== "returned") return { gaps, obstacles: requireFacts(false) };
 
   const { season, owner } = await loadSeasonAndOwner(registry, nomination);
-  const listed = preloaded ?? (await loadIndexedNominations({ nominations }, season, owner.id));
+  const listed = preloaded.listed ?? (await loadIndexedNominations({ nominations }, season, owner.id));
   const others = await loadOtherDossiers({ nominations }, nomination, owner, listed);
   const submitted = others.filter((other) => other.state !== "draft");
   const submittedAwards = submitted.map((other) => other.award);

@@ -23,8 +23,10 @@ export const submittedListId = ({
 }: Pick<Nomination, "dossierVersion" | "listId">): Id | undefined => (dossierVersion === 1 ? listId : undefined);
 
 /** Returns the checklist entries for the documents shared by everyone on a people list. */
-export const sharedDocumentSlots = ({ award }: PeopleList, files: readonly DossierFile[]): readonly SlotEntry[] =>
-  buildSlotEntries({ award }, files);
+export const sharedDocumentSlots = (
+  { award }: Pick<PeopleList, "award">,
+  files: readonly DossierFile[],
+): readonly SlotEntry[] => buildSlotEntries({ award }, files);
 
 /** Checks that each required shared document is there or is being checked. */
 export const hasSentDocuments = (papers: readonly SlotEntry[], pending: readonly UnrecordedUpload[]): boolean =>

@@ -111,7 +111,7 @@ async function checkAndSave(deps: SubmitDossierDeps, input: SubmitInput): Promis
 
   // Read before the checks, because the write is conditional on this owner.
   const { season, owner } = await loadSeasonAndOwner(deps.registry, nomination);
-  const readiness = await loadSubmitObstacles(deps, nomination, listNominations);
+  const readiness = await loadSubmitObstacles(deps, nomination, { listed: listNominations });
   const { gaps, obstacles } = readiness;
   const submission = { ...uploads, nomination, season, owner, seat, reply, isWithList: listNominations !== undefined };
 

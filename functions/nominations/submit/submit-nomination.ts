@@ -136,7 +136,7 @@ async function loadDossier(deps: SummaryDeps, nomination: Nomination, failure: F
   const [files, events, readiness, doubts] = await Promise.all([
     deps.nominations.listFiles(nomination.id),
     deps.nominations.listEvents(nomination.id),
-    loadSubmitObstacles(deps, nomination, listed),
+    loadSubmitObstacles(deps, nomination, { listed }),
     loadDoubts(deps, nomination, getReportOutline(nomination.award, nomination.nominee.kind, owner.kind)),
   ]);
   return { season, owner, files, events, readiness, doubts };
