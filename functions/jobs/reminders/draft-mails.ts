@@ -9,7 +9,7 @@ import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
+import type { ListedNomination, Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
 import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds, dayBefore, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -147,9 +147,13 @@ export async function remindHead(
   ];
 }
 
-export async function loadDraftProgress(deps: ReminderDeps, draft: Nomination): Promise<DraftProgress> {
+export async function loadDraftProgress(
+  deps: ReminderDeps,
+  draft: Nomination,
+  listed?: readonly NominationSummary[],
+): Promise<DraftProgress> {
   const files = await loadFilesToSubmit(deps, draft);
-  const { gaps, obstacles } = await loadSubmitObstacles(deps, draft, { files });
+  const { gaps, obstacles } = await loadSubmitObstacles(deps, draft, { files, listed });
   if (gaps.length > 0) return (await awaitsHead(deps, draft)) ? "head" : "incomplete";
   return obstacles.every(({ kind }) => kind === "season-closed") ? "complete" : "incomplete";
 }

@@ -6,15 +6,17 @@ import { hasBlockedAwardee } from "#functions/decisions/record/listed-nomination
 import { loadOpenReplacements } from "#functions/decisions/replace/load-replacements.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
+import { loadIndexedNominations } from "#functions/nominations/dossier/season-nominations.ts";
 import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
 import { withListSubmitAttempts } from "#functions/nominations/submit/list-submit-attempts.ts";
 import { findLateSubmitEnd } from "#functions/nominations/submit/submit-work.rules.ts";
 import { groupObjections } from "#functions/objections/answer/objection-work.rules.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
 import { listNoticeRecipients } from "#functions/votes/session/notice-recipients.rules.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
@@ -176,13 +178,13 @@ async function followUpSeasonDrafts(
 ): Promise<number> {
   const due = endOfDay(season.closes);
   const missedIds: string[] = [];
-  const followUpDraft = async (nomination: Nomination) => {
+  const followUpDraft = async (nomination: Nomination, listed: readonly NominationSummary[] | undefined) => {
     if (nomination.state !== "draft") return 0;
     const owner = await deps.registry.findOrganisation(nomination.ownerId);
     if (await isAwardHeld(deps, { nomination, season, owner })) return 0;
 
     const hasMissed = due < now && findLateSubmitEnd(nomination, season, now) === undefined;
-    const wasFinished = hasMissed && (await loadDraftProgress(deps, nomination)) !== "incomplete";
+    const wasFinished = hasMissed && (await loadDraftProgress(deps, nomination, listed)) !== "incomplete";
     if (wasFinished) missedIds.push(nomination.id);
     return followUpDossier(deps, findings, { nomination, season, owner, wasFinished });
   };
@@ -191,7 +193,9 @@ async function followUpSeasonDrafts(
   let cursor: string | undefined;
   do {
     const { drafts, next } = await loadDraftPage(deps, season, cursor);
-    sent += sum(await attemptEach("Remind of draft", drafts, followUpDraft));
+    const byOwner = due < now ? await loadNominationsOfListOwners(deps, season, drafts) : undefined;
+    const counts = await attemptEach("Remind of draft", drafts, (one) => followUpDraft(one, byOwner?.get(one.ownerId)));
+    sent += sum(counts);
     cursor = next;
   } while (cursor !== undefined && !isOutOfTime());
 
@@ -206,6 +210,17 @@ async function loadDraftPage(deps: ReminderDeps, season: Season, cursor: string 
   const { items, next } = await deps.nominations.listByStage(season.id, "draft", { limit: draftPageSize, cursor });
   const found = await deps.nominations.findMany(items.map(({ id }) => id));
   return { drafts: await withListSubmitAttempts(deps, found), next };
+}
+
+/** Each row of a people list is checked against all its unit's nominations, which are too many to read for each row. */
+async function loadNominationsOfListOwners(
+  deps: ReminderDeps,
+  season: Season,
+  drafts: readonly Nomination[],
+): Promise<ReadonlyMap<string, readonly NominationSummary[]>> {
+  const ownerIds = new Set(drafts.filter(({ listId }) => listId !== undefined).map(({ ownerId }) => ownerId));
+  const loadEntry = async (ownerId: string) => [ownerId, await loadIndexedNominations(deps, season, ownerId)] as const;
+  return new Map(await mapInBatches([...ownerIds], loadEntry));
 }
 
 function isEnding(season: Season, now: Instant): boolean {

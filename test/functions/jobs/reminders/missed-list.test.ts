@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { aPerson, peopleListDriver } from "#test/functions/nominations/people-list/people-list-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
@@ -47,4 +47,11 @@ it("leaves the shared documents with the list, where the officer can still repla
   await missSeasonWith(requiredSlots);
   const drafts = await deps.nominations.listAllByOwner("htx-po-ko");
   expect(await Promise.all(drafts.map(({ id }) => deps.nominations.listFiles(id)))).toEqual([[], []]);
+});
+
+it("reads the unit's nominations once for the whole list", async () => {
+  await missSeasonWith(requiredSlots);
+  const listCreatedSince = vi.spyOn(deps.nominations, "listCreatedSince");
+  await runWorkSource(deps, "Remind of drafts");
+  expect(listCreatedSince).toHaveBeenCalledTimes(1);
 });
