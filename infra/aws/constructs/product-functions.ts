@@ -123,6 +123,9 @@ export class ProductFunction extends Construct {
     acknowledge(this.role, {
       "AwsSolutions-IAM5[Resource::*]": "X-Ray takes segments under no other resource than *.",
     });
+    acknowledge(this.lambda, {
+      "AwsSolutions-L1": "The tests and an office's own server run on Node 24, which Lambda supports until April 2028.",
+    });
   }
 }
 
