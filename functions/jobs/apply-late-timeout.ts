@@ -1,6 +1,6 @@
 import { applyRevisionDeadline, type RevisionTimeoutDeps } from "#functions/nomination-steps/revision-timeout.ts";
 import { applyDeadline } from "#functions/nomination-steps/stage-timeout.ts";
-import { awaitsRunningVote } from "#functions/nomination-steps/timeout.rules.ts";
+import { findCoveringSession } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -29,6 +29,10 @@ export async function applyLateTimeout(
   await apply(deps, { nomination, stage });
   return (await deps.nominations.find(id)) ?? nomination;
 }
+
+/** A meeting's record can be confirmed during a vote, so its deadline runs on. */
+const awaitsRunningVote = (nomination: Nomination, unfinished: readonly SessionSummary[]): boolean =>
+  !nomination.blocMeeting && findCoveringSession(nomination, unfinished) !== undefined;
 
 /** Saves further reads in the months between a recorded missed deadline and the lapse. */
 function isUpToDate(nomination: Nomination, { escalations }: StageRecord, now: Instant): boolean {

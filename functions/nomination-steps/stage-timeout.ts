@@ -1,16 +1,17 @@
 import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
+import { loadTurnFacts } from "#functions/nominations/turn/load-turns.ts";
+import { findStageTurn, findTurn } from "#functions/nominations/turn/turn.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import type { EscalateStageInput, EscalateStageOutput } from "#schemas/runtime/steps.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
-import { awaitsRunningVote, decideTimeout } from "./timeout.rules.ts";
+import { decideTimeout } from "./timeout.rules.ts";
 
 type TimeoutDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "sessions">;
 
@@ -46,38 +47,28 @@ export async function applyDeadline(
   const now = deps.clock.now();
   if (now < stage.due) return waitUntil(stage.due, now);
 
-  const { cannotBeSigned, listedIn } = await loadDecisionStanding(deps, nomination);
-  const isVoteRunning = stage.kind === "vote" && awaitsRunningVote(nomination, await deps.sessions.listUnfinished());
-  const timeout = decideTimeout({ nomination, stage, cannotBeSigned, isVoteRunning, listedIn }, now);
+  const facts = await loadTurnFacts(deps, nomination);
+  const listedIn = facts.decision && isListedIn(facts.decision, nomination.id) ? facts.decision : undefined;
+  const timeout = decideTimeout({ nomination, stage, turn: findStageTurn(facts, now), listedIn }, now);
 
   if (timeout.act === "lapse") {
     await saveMove(deps, { move: { name: "lapse" }, before: nomination, stage, actor, at: now, listedIn });
     return { outcome: "lapsed" };
   }
-  if (timeout.act === "escalate") await saveMissedDeadline(deps, nomination, stage, { due: timeout.due, now });
+  if (timeout.act === "escalate") {
+    const seat = findTurn(facts, now)?.seat ?? stage.holder;
+    await saveMissedDeadline(deps, nomination, stage, { seat, due: timeout.due, now });
+  }
   return waitUntil(timeout.until, now);
-}
-
-async function loadDecisionStanding(
-  { decisions, nominations }: Pick<Deps, "decisions" | "nominations">,
-  { id, decisionId }: Nomination,
-): Promise<{ readonly cannotBeSigned: boolean; readonly listedIn: Decision | undefined }> {
-  const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
-  if (!decision) return { cannotBeSigned: false, listedIn: undefined };
-
-  return {
-    cannotBeSigned: isDecisionBlocked(decision, await nominations.countOpen()),
-    listedIn: isListedIn(decision, id) ? decision : undefined,
-  };
 }
 
 async function saveMissedDeadline(
   deps: Pick<Deps, "nominations">,
   before: Nomination,
   stage: StageRecord,
-  { due, now }: { readonly due: Instant; readonly now: Instant },
+  { seat, due, now }: { readonly seat: Seat; readonly due: Instant; readonly now: Instant },
 ): Promise<void> {
-  const facts = { stage: stage.stage, organisation: stage.holder.organisationId, due };
+  const facts = { stage: stage.stage, organisation: seat.organisationId, due };
   await saveEdit(deps, {
     before,
     after: { ...before, updatedAt: now },

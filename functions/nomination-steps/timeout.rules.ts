@@ -1,4 +1,4 @@
-import { findCoveringSession } from "#functions/nominations/stages/waiting.rules.ts";
+import type { Turn } from "#functions/nominations/turn/turn.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -8,15 +8,12 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
-import type { SessionSummary } from "#schemas/votes/session.ts";
 
 type OverdueStage = {
   readonly nomination: Nomination;
   readonly stage: Pick<StageRecord, "due" | "escalatedAt" | "escalations">;
-  /** The nomination's decision is blocked, perhaps by another awardee. */
-  readonly cannotBeSigned: boolean;
-  /** Its body is voting, so nobody is asked to open a vote. */
-  readonly isVoteRunning: boolean;
+  /** The turn of the stage's own work. */
+  readonly turn: Pick<Turn, "deadline" | "waitsFor"> | undefined;
   /** The decision that names the nomination as an awardee. */
   readonly listedIn: Pick<Decision, "approval"> | undefined;
 };
@@ -33,13 +30,10 @@ const holdCheckWorkingDays = 5;
  * A missed deadline is recorded once and stays as it is, while the sweep sends reminders and passes the task on. The
  * stage lapses when the reminder policy says so, unless its clock is stopped or its decision is approved.
  */
-export function decideTimeout(
-  { nomination, stage, cannotBeSigned, isVoteRunning, listedIn }: OverdueStage,
-  now: Instant,
-): Timeout {
+export function decideTimeout({ nomination, stage, turn, listedIn }: OverdueStage, now: Instant): Timeout {
   const { due = stage.due, lapsesAt } = nominationDeadline(nomination, now) ?? {};
   const nextCheck = dueAfterWorkingDays(now, holdCheckWorkingDays);
-  const isPaused = isBlocked(nomination) || cannotBeSigned || isVoteRunning;
+  const isPaused = turn?.deadline === undefined || turn.waitsFor === "ballots";
   if (isPaused || lapsesAt === undefined) return { act: "wait", until: nextCheck };
 
   // If an outage lasted beyond the lapse date, the holder still gets one working day.
@@ -64,7 +58,3 @@ export function isEarlyTimeout(nomination: Nomination, stage: StageRecord, now: 
 }
 
 export const isHolderExcused = (nomination: Nomination): boolean => isBlocked(nomination) || lacksPlace(nomination);
-
-/** A meeting's record can be confirmed during a vote, so its deadline runs on. */
-export const awaitsRunningVote = (nomination: Nomination, unfinished: readonly SessionSummary[]): boolean =>
-  !nomination.blocMeeting && findCoveringSession(nomination, unfinished) !== undefined;

@@ -2,7 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import { votingScopes } from "../stages/desk-actions.rules.ts";
-import { findStageTurn, findTurn, selectTurnFacts, type Turn, type TurnRecords } from "./turn.rules.ts";
+import { findStageTurn, findTurn, selectTurnFacts, type Turn, type TurnFacts, type TurnRecords } from "./turn.rules.ts";
 
 type TurnDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "sessions">;
 
@@ -19,8 +19,11 @@ export async function loadTurns(
 }
 
 export async function loadStageTurn(deps: TurnDeps, nomination: ListedNomination): Promise<Turn | undefined> {
-  const records = await loadTurnRecords(deps, [nomination]);
-  return findStageTurn(selectTurnFacts(nomination, records), deps.clock.now());
+  return findStageTurn(await loadTurnFacts(deps, nomination), deps.clock.now());
+}
+
+export async function loadTurnFacts(deps: TurnDeps, nomination: ListedNomination): Promise<TurnFacts> {
+  return selectTurnFacts(nomination, await loadTurnRecords(deps, [nomination]));
 }
 
 async function loadTurnRecords(deps: TurnDeps, nominations: readonly ListedNomination[]): Promise<TurnRecords> {

@@ -11,8 +11,7 @@ const lapsesAt = nominationDeadline(nomination, due)!.lapsesAt!;
 const escalated = {
   nomination,
   stage: { due, escalations: 1 },
-  cannotBeSigned: false,
-  isVoteRunning: false,
+  turn: { waitsFor: "review", deadline: { due } } as const,
   listedIn: undefined,
 };
 const missed = { ...escalated, stage: { due, escalations: 0 } };
@@ -34,8 +33,8 @@ it("lets the stage lapse at the end of its last day", () => {
 });
 
 it.each([
-  ["its decision cannot be signed", { cannotBeSigned: true }, 5],
-  ["its body is voting", { isVoteRunning: true }, 5],
+  ["its decision cannot be signed", { turn: { waitsFor: "other-awardee", deadline: undefined } }, 5],
+  ["its body is voting", { turn: { waitsFor: "ballots", deadline: { due } } }, 5],
   ["its decision is approved", { listedIn: { approval: { at: due } } }, 5],
   ["its submission waits for a file check", { nomination: { ...nomination, press: { at: due } } }, 1],
 ])("lets no stage lapse while %s", (_, facts, workingDays) => {

@@ -11,6 +11,7 @@ import { escalateRevision } from "#functions/nomination-steps/escalate-revision.
 import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { sampleCriteria } from "#test/functions/nominations/scores/scale-fixture.ts";
 import { aRoute } from "#test/support/a-nomination.ts";
@@ -102,9 +103,28 @@ describe("a passed deadline", () => {
     expect(await countEvents("lapsed")).toBe(1);
   });
 
+  it.each([
+    ["the cluster's leader", {}, "lm-gia-lai"],
+    ["the desk, if no flag is left", { voteObstacle: "places" }, nationalAllianceId],
+  ])("of a cluster's vote is recorded against %s", async (_, wait, organisation) => {
+    const before = await deps.nominate(1, { route: aRoute(["council-vote"]) });
+    const holder = { role: "cluster-voter", organisationId: "lm-gia-lai" } as const;
+    const after = { ...before, route: aRoute(["cluster-vote"]), clusterId: "tay-nguyen", holder, wait };
+    await deps.nominations.save({ before, after, events: [], stage: { ...(await deps.stage(1)), holder } });
+
+    goTo("2022-11-08");
+    await timeOut();
+    const events = await deps.nominations.listEvents(nominationId);
+    expect(events.find(({ kind }) => kind === "stage-escalated")?.facts).toMatchObject({ organisation });
+  });
+
   it("is not recorded while the dossier waits behind another vote", async () => {
     const { seasonId } = await deps.nominate(1, { route: aRoute(["council-vote"]) });
-    await deps.sessions.save(aSession({}, { seasonId, body: "council", closesAt: "2022-11-15T10:00:00.000Z" }));
+    const closesAt = "2022-11-15T10:00:00.000Z";
+    await deps.sessions.create(aSession({}, { seasonId, body: "council", clusterId: undefined, closesAt }), {
+      openings: 0,
+      nominations: [],
+    });
 
     goTo("2022-11-08");
     await timeOut();
