@@ -3,6 +3,7 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { LinkProblemPage } from "./link-problem.page.tsx";
 import type { DeadLinkReason } from "./resolve-link.ts";
 
@@ -36,9 +37,8 @@ export async function loadDeskContact({
   registry,
   clock,
 }: Pick<Deps, "clock" | "registry">): Promise<Contact | undefined> {
-  const seat = { role: "desk", organisationId: nationalAllianceId } as const;
   const [[first], organisation] = await Promise.all([
-    registry.listSeatHolders(seat, toLocalDate(clock.now())),
+    registry.listSeatHolders(deskSeat, toLocalDate(clock.now())),
     registry.findOrganisation(nationalAllianceId),
   ]);
   return first && organisation && { name: first.person.name, organisation: organisation.name };

@@ -10,7 +10,6 @@ import { step } from "#functions/serving/step.ts";
 import { loadRecusedHolders } from "#functions/who-may-act/recusals.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -18,11 +17,10 @@ import type { Instant } from "#schemas/primitives.ts";
 import { planCouncilWait } from "#schemas/rules/council-day.rules.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { sendLostNotice } from "./send-lost-notice.ts";
 import { isEarlyTimeout, isHolderExcused } from "./timeout.rules.ts";
 import { parkTaskToken } from "./wait.ts";
-
-const desk = { role: "desk", organisationId: nationalAllianceId } as const;
 
 const dependencies = [
   ...stallDependencies,
@@ -68,7 +66,7 @@ async function notifyOfOpenStage(deps: StepDeps, nomination: Nomination, stage: 
  */
 function findSeatToNotify({ route }: Nomination, { kind, holder }: StageRecord): StageRecord["holder"] | undefined {
   if (kind !== "signature") return holder;
-  return hasCouncilVote(route) ? undefined : desk;
+  return hasCouncilVote(route) ? undefined : deskSeat;
 }
 
 async function planStage(deps: StepDeps, nomination: Nomination, stage: StageName) {

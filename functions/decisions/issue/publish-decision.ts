@@ -6,13 +6,13 @@ import { IllegalMove, NotFound, Unavailable } from "#functions/platform/pure/err
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { step } from "#functions/serving/step.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PublishDecisionInput, PublishDecisionOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { withAmendedAward } from "../archive/legal-status.rules.ts";
 import { extendForRedraft } from "../cancel/extend-for-redraft.ts";
 import { decisionNotIssuedMail, decisionPublishedMail } from "../record/decision.mails.ts";
@@ -130,9 +130,8 @@ async function notifyDesk(
   buildMail: typeof decisionPublishedMail,
   signerId?: string,
 ): Promise<void> {
-  const seat = { role: "desk", organisationId: nationalAllianceId } as const;
   const season = await registry.findSeason(decision.seasonId);
-  const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+  const desk = await registry.listSeatHolders(deskSeat, toLocalDate(clock.now()));
   const signer = signerId === undefined ? undefined : await registry.findPerson(signerId);
 
   const people = [...desk.map(({ person }) => person), ...(signer ? [signer] : [])];

@@ -1,13 +1,12 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision, Awardee } from "#schemas/decision.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import { signingSeat } from "#schemas/work/obligation.ts";
+import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
 import { signatureRequestMail } from "../record/decision.mails.ts";
 import { noEligibleSignerMail } from "./signer-conflicts.mails.ts";
 
@@ -35,8 +34,7 @@ export async function buildSignatureRequestMails(
   const { eligible, conflictingNames } = await loadEligibleSigners(deps, decision);
 
   if (conflictingNames.length > 0) {
-    const seat = { role: "desk", organisationId: nationalAllianceId } as const;
-    const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
+    const desk = await registry.listSeatHolders(deskSeat, toLocalDate(clock.now()));
     return desk.map(({ person: to }) =>
       noEligibleSignerMail({ decision, season, to }, publicUrl, conflictingNames, occasion),
     );

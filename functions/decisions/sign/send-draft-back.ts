@@ -1,10 +1,10 @@
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Link } from "#schemas/auth/link.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { isEndedByAddressChange } from "#schemas/rules/registry/address.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { draftSentBackMail } from "../record/decision.mails.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 
@@ -28,7 +28,6 @@ export async function sendDraftBack(
   { decision, link, seasonName, signer, reason }: SendBackInput,
 ): Promise<boolean> {
   const at = deps.clock.now();
-  const deskSeat = { role: "desk", organisationId: nationalAllianceId } as const;
   const desk = await deps.registry.listSeatHolders(deskSeat, toLocalDate(at));
   const cancellation = { at, why: "by-signer", reason, by: actorFromSeat(link) } as const;
   const facts = { decision, season: { name: seasonName } };

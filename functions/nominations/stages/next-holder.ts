@@ -9,6 +9,7 @@ import { dispatchSeat } from "#schemas/rules/provincial.rules.ts";
 import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 
 /** The seat that holds a nomination and its due date, plus the cluster for a cluster vote. */
 type HolderAssignment = {
@@ -79,7 +80,7 @@ async function findDefaultHolder(
     }
     case "appraisal":
     case "council-vote":
-      return { holder: { role: "desk", organisationId: nationalAllianceId } };
+      return { holder: deskSeat };
     case "dispatch":
       return { holder: dispatchSeat(nomination) };
     case "decision":

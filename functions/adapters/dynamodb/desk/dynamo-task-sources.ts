@@ -3,13 +3,13 @@ import type { Clock } from "#functions/ports/system.ts";
 import type { TaskSources } from "#functions/ports/work/task-sources.ts";
 import { Link } from "#schemas/auth/link.ts";
 import { nationalAwardCodes } from "#schemas/catalogue/awards.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { ListedNomination, listedNominationAttributes, Nomination } from "#schemas/nominations/nomination.ts";
 import { StageRecord } from "#schemas/nominations/stage.ts";
 import { CampaignYear } from "#schemas/registry/pledge.ts";
 import { OperationStatus } from "#schemas/runtime/operation.ts";
 import { SessionSummary } from "#schemas/votes/session.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
@@ -59,7 +59,7 @@ export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: O
         ListedNomination,
         {
           index: "byHolder",
-          partition: indexPartitions.holderOfSeat({ role: "desk", organisationId: nationalAllianceId }, true),
+          partition: indexPartitions.holderOfSeat(deskSeat, true),
           prefix: passedOnPrefix(leader),
           projection: listedNominationAttributes(),
         },
