@@ -84,8 +84,6 @@ function buildNoticeRow(notice: Mail, publicUrl: string): DigestRow {
     url: publicUrl + (findButtonPath(notice) ?? routes.home()),
     size: 1,
     hasNews: true,
-    // Without the totals, the names of a vote would read as its winners.
-    keepsDetails: notice.kind === "result-told" || notice.kind === "session-announced",
     isEssential: essentialList !== undefined,
   };
 }

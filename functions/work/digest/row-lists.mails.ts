@@ -14,8 +14,6 @@ export type DigestRow = MailRow & {
   readonly isLate?: boolean;
   /** How many things it stands for. Undefined if they come from a queue that was not read to its end. */
   readonly size: number | undefined;
-  /** Its details stay in a crowded plain text. */
-  readonly keepsDetails?: boolean;
   /** The reader may learn this nowhere else, so its list does not shrink. */
   readonly isEssential?: boolean;
 };
@@ -32,90 +30,68 @@ export type DigestSection = {
 
 export type DigestPart = MailBlock | DigestSection;
 
-type Cut = {
-  /** How many rows of each list show news. */
-  readonly news: number;
-  /** Older work fills each list to this many rows. */
-  readonly filled: number;
-  /** How many rows of each list have their details. */
-  readonly detailed: number;
-  /** How many nominees a row about several names. */
-  readonly namesPerRow: number;
-  readonly isText?: boolean;
-};
+/** Chooses the rows of a section that are shown. */
+type RowSelector = (rows: readonly DigestRow[]) => DigestRow[];
 
 const maxHtmlRows = 15;
+/** Older work fills each list to this many rows. */
 const filledHtmlRows = 5;
-const tenToOne = Array.from({ length: maxNamed }, (_, index) => maxNamed - index);
 
-const htmlCut = (news: number): Cut => ({
-  news,
-  filled: Math.min(news, filledHtmlRows),
-  detailed: Infinity,
-  namesPerRow: 0,
-});
-const textCut = (rows: number, detailed: number, namesPerRow = maxNamed): Cut => ({
-  news: rows,
-  filled: rows,
-  detailed,
-  namesPerRow,
-  isText: true,
-});
-
-/** Programs search the plain text for a nominee, so it loses details, then the names within a row, then rows. */
-const textCuts = [
-  ...[Infinity, ...tenToOne].map((detailed) => textCut(maxNamed, detailed)),
-  ...tenToOne.map((namesPerRow) => textCut(maxNamed, 0, namesPerRow)),
-  ...tenToOne.map((rows) => textCut(rows, 0, 0)),
-];
-
-/** Renders each form of the body with the mildest cut that makes it fit. */
+/** Only the HTML shrinks, because programs search the plain text for a nominee. */
 export function renderToFit(
   parts: readonly DigestPart[],
   frame: Pick<Mail, "footnote" | "subject">,
 ): Pick<Mail, "html" | "text"> {
-  const toBlocks = (cut: Cut) => parts.flatMap((part) => (part.kind === "section" ? cutSection(part, cut) : part));
-  const render = (cut: Cut) => renderMailBody(toBlocks(cut));
-  const countRows = (cut: Cut) => toBlocks(cut).flatMap((block) => (block.kind === "rows" ? block.rows : [])).length;
-  const fits = (cut: Cut) => isShortEnough({ ...frame, ...render(cut) });
+  const { text } = renderMailBody(cutParts(parts, selectTextRows, maxNamed));
 
-  const forHtml = tenToOne.map(htmlCut).find((cut) => countRows(cut) <= maxHtmlRows && fits(cut)) ?? htmlCut(1);
-  // If essential rows alone are too long, dropping names gains nothing.
-  const forText = textCuts.find(fits) ?? textCut(maxNamed, 1);
-  return { html: render(forHtml).html, text: render(forText).text };
+  for (let newsCount = maxNamed; ; newsCount--) {
+    // The words are counted in this cut's text, so it leaves out the names that the HTML never shows.
+    const blocks = cutParts(parts, (rows) => selectHtmlRows(rows, newsCount), 0);
+    const body = renderMailBody(blocks);
+    const rowCount = blocks.flatMap((block) => (block.kind === "rows" ? block.rows : [])).length;
+    const fits = rowCount <= maxHtmlRows && isShortEnough({ ...frame, ...body });
+    if (fits || newsCount === 1) return { html: body.html, text };
+  }
 }
 
-function cutSection({ heading, rows, noun, restUrl }: DigestSection, cut: Cut): MailBlock[] {
+const cutParts = (parts: readonly DigestPart[], selectRows: RowSelector, namesPerRow: number): MailBlock[] =>
+  parts.flatMap((part) => (part.kind === "section" ? cutSection(part, selectRows(part.rows), namesPerRow) : part));
+
+function cutSection(
+  { heading, rows, noun, restUrl }: DigestSection,
+  kept: readonly DigestRow[],
+  namesPerRow: number,
+): MailBlock[] {
   if (rows.length === 0) return [];
 
-  const lists = splitIntoLists(rows, cut).map((list) => cutList(list, cut));
-  const kept = new Map(lists.flatMap((list) => list.map((row, place) => [row, shortenRow(row, place, cut)])));
-  const omitted = rows.filter((row) => !kept.has(row));
+  const shown = rows
+    .filter((row) => kept.includes(row))
+    .map((row) => ({ ...row, names: row.names?.slice(0, namesPerRow) }));
+  const omitted = rows.filter((row) => !kept.includes(row));
 
   const count = sumSizes(omitted) ?? "những";
-  const restText = kept.size > 0 ? `và ${count} ${noun} khác` : `Còn ${count} hồ sơ chờ ý kiến.`;
+  const restText = shown.length > 0 ? `và ${count} ${noun} khác` : `Còn ${count} hồ sơ chờ ý kiến.`;
   const rest = omitted.length > 0 ? { text: restText, url: restUrl } : undefined;
-  return [...heading, { kind: "rows", rows: rows.flatMap((row) => kept.get(row) ?? []), rest }];
+  return [...heading, { kind: "rows", rows: shown, rest }];
 }
 
-function splitIntoLists(rows: readonly DigestRow[], { isText }: Cut): DigestRow[][] {
-  if (!isText) return [...Map.groupBy(rows, ({ list }) => list).values()];
-
+/** Without a limit, hundreds of notices would bring the stored email close to an item's 400 KB. */
+function selectTextRows(rows: readonly DigestRow[]): DigestRow[] {
   const named = rows.filter(({ isUnnamedInText }) => !isUnnamedInText);
-  return [...Map.groupBy(named, ({ list, textList = "" }) => `${list} ${textList}`).values()];
+  const lists = Map.groupBy(named, ({ list, textList = "" }) => `${list} ${textList}`);
+  return [...lists.values()].flatMap((list) => cutList(list, maxNamed, maxNamed));
 }
 
-function cutList(list: readonly DigestRow[], { news, filled }: Cut): DigestRow[] {
+function selectHtmlRows(rows: readonly DigestRow[], newsCount: number): DigestRow[] {
+  const lists = Map.groupBy(rows, ({ list }) => list);
+  return [...lists.values()].flatMap((list) => cutList(list, newsCount, Math.min(newsCount, filledHtmlRows)));
+}
+
+function cutList(list: readonly DigestRow[], newsCount: number, filledCount: number): DigestRow[] {
   if (list[0]?.isEssential) return list.slice(0, maxNamed);
 
-  const required = new Set([...list.slice(0, 1), ...list.filter(({ hasNews }) => hasNews).slice(0, news)]);
-  return [...new Set([...required, ...list])].slice(0, Math.max(required.size, filled));
-}
-
-function shortenRow(row: DigestRow, place: number, cut: Cut): MailRow {
-  const names = row.names?.slice(0, cut.namesPerRow);
-  const hasDetails = row.keepsDetails === true || row.isEssential === true || place < cut.detailed;
-  return hasDetails ? { ...row, names } : { name: row.name, url: row.url, names };
+  const required = new Set([...list.slice(0, 1), ...list.filter(({ hasNews }) => hasNews).slice(0, newsCount)]);
+  return [...new Set([...required, ...list])].slice(0, Math.max(required.size, filledCount));
 }
 
 const sumSizes = (rows: readonly DigestRow[]): number | undefined =>

@@ -82,7 +82,6 @@ function describeOtherWork(row: TaskRow): Omit<DigestRow, "hasNews"> {
     size: 1,
     ...(first === "" ? { name: rowTitle(row, "vi") } : { name: nameAmong(first, count, noun), detail: act, names }),
     notes: notes.flatMap((note) => (note ? [note] : [])),
-    keepsDetails: true,
   };
 }
 

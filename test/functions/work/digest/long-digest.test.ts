@@ -4,7 +4,7 @@ import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invita
 import { buildVoterResultMail } from "#functions/votes/results/results.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aCandidate, aSession, aVoter } from "#test/support/a-session.ts";
-import { countWords, digestOf, listRowNames, publicUrl, to } from "./sample-digests.ts";
+import { countHtmlWords, countWords, digestOf, listRowNames, publicUrl, to } from "./sample-digests.ts";
 
 const longName = (number: number) => `Hợp tác xã dịch vụ nông nghiệp tổng hợp số ${number}`;
 
@@ -28,7 +28,7 @@ it("names ten notices of a kind and counts the rest, so that they hide no other 
   expect(mail.text).toMatch(/420 tin mới.*Toàn văn amended.*và 409 tin khác/su);
 });
 
-it("stays within 600 words with many notices of many kinds", () => {
+it("keeps the HTML within 600 words with many notices of many kinds, but drops no kind for that", () => {
   const kinds = [
     "decided",
     "amended",
@@ -39,7 +39,9 @@ it("stays within 600 words with many notices of many kinds", () => {
     "proposed",
     "draft-reminder",
   ] as const;
-  expect(countWords(digestOf(kinds.flatMap((kind) => notices(kind, 100))))).toBeLessThanOrEqual(600);
+  const digestWith = (words: number) => digestOf(kinds.flatMap((kind) => notices(kind, 100, words)));
+  expect(countHtmlWords(digestWith(40))).toBeLessThanOrEqual(600);
+  expect(listRowNames(digestWith(80))).toHaveLength(kinds.length);
 });
 
 it.each([
@@ -64,7 +66,7 @@ it.each([
   });
   const digest = digestOf(Array.from({ length: 4 }, () => mail));
   expect(digest.text.match(outcome)).toHaveLength(4);
-  expect(countWords(digest)).toBeLessThanOrEqual(600);
+  expect(countHtmlWords(digest)).toBeLessThanOrEqual(600);
 });
 
 it("invites to a vote on 419 nominees within 600 words", () => {

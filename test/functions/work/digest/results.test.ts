@@ -10,7 +10,7 @@ import type { NominationEnding } from "#schemas/nominations/nomination.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { anId, aSession, aVoter } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
-import { countWords, digestOf, layOut, listRowNames, now, numbers, publicUrl, to } from "./sample-digests.ts";
+import { countHtmlWords, digestOf, layOut, listRowNames, now, numbers, publicUrl, to } from "./sample-digests.ts";
 import { aDecidedSession, buildSampleNotices } from "./sample-notices.ts";
 
 const season = { name: "Khen thưởng sáu tháng đầu năm 2022" };
@@ -76,10 +76,10 @@ it("still tells awards that an earlier release has held back", () => {
   expect(digestOf([...held, ...numbers(2, 3).map(ended("decided"))]).text).toMatch(/Hà 3.*Hà 4.*Hà 1.*Hà 2/su);
 });
 
-it("stays within 600 words with 200 awards, and counts those that it does not name", () => {
+it("keeps the HTML within 600 words with 200 awards, and counts those that it does not name", () => {
   const digest = digestOf(numbers(200).map(ended("decided")));
   expect(digest.text).toContain("và 190 trường hợp khác");
-  expect(countWords(digest)).toBeLessThanOrEqual(600);
+  expect(countHtmlWords(digest)).toBeLessThanOrEqual(600);
 });
 
 it("keeps the subject of a single result, and counts other news apart", () => {
@@ -92,12 +92,12 @@ it("counts an awardee once for a reviewer who also wrote the dossier", () => {
   expect(digestOf([provinceNotice(1, [1, 2]), ended("decided")(1)]).subject).toContain(": 2 được khen thưởng");
 });
 
-it.each([1, 2, 5])("stays within 600 words with %i decisions of 419, and links each list", (count) => {
+it.each([1, 2, 5])("keeps the HTML within 600 words with %i decisions of 419, and links each list", (count) => {
   const notices = numbers(count).map((number) => provinceNotice(number, numbers(419, number * 1_000)));
   const digest = digestOf([...numbers(200).map(ended("not-chosen")), ...notices]);
   expect(digest.subject).toContain(`${count * 419} được khen thưởng, 200 không được chọn`);
   expect(new Set(digest.text.match(/\/awards\?decision=d-\w+/gu)).size).toBe(count);
-  expect(countWords(digest)).toBeLessThanOrEqual(600);
+  expect(countHtmlWords(digest)).toBeLessThanOrEqual(600);
 });
 
 it("still names awardees when it summarises several decisions", () => {

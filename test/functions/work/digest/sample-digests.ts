@@ -45,6 +45,13 @@ export const layOut = (mail: Mail) => withMailLayout(mail, "024 0000 0000", `${p
 
 export const countWords = (mail: Mail) => `${mail.subject} ${layOut(mail).text}`.split(/\s+/u).length;
 
+export function countHtmlWords(mail: Mail): number {
+  const shown = layOut(mail)
+    .html.replace(/<head>.*<\/head>/su, "")
+    .replaceAll(/<[^>]*>/gu, " ");
+  return `${mail.subject} ${shown}`.trim().split(/\s+/u).length;
+}
+
 export const unwrap = ({ text }: Pick<Mail, "text">) => text.replaceAll(/\s+/gu, " ");
 
 /** The names of the HTML's rows. */

@@ -1,6 +1,16 @@
 import { expect, it } from "vitest";
 import { anId } from "#test/support/a-session.ts";
-import { aTask, countWords, digestOf, dueOn, listRowNames, numbers, old, publicUrl, unwrap } from "./sample-digests.ts";
+import {
+  aTask,
+  countHtmlWords,
+  digestOf,
+  dueOn,
+  listRowNames,
+  numbers,
+  old,
+  publicUrl,
+  unwrap,
+} from "./sample-digests.ts";
 
 const named = (...listed: number[]) => listed.map((number) => `HTX Số ${number}`);
 
@@ -55,7 +65,7 @@ it("keeps the most urgent dossier and the new ones, fills up to five, and counts
   expect(mail.html).toContain("và 16 hồ sơ khác");
 });
 
-it("shows an objection behind 200 dossiers, and drops details to name ten of each list in the text", () => {
+it("shows an objection behind 200 dossiers, and gives ten of each list with their details in the text", () => {
   const name = (number: number) =>
     `Hợp tác xã sản xuất, thương mại và dịch vụ nông nghiệp tổng hợp Thành Công số ${number}`;
   const reviews = numbers(200).map((number) =>
@@ -66,8 +76,8 @@ it("shows an objection behind 200 dossiers, and drops details to name ten of eac
   expect(listRowNames(mail).length).toBeLessThanOrEqual(15);
   expect(listRowNames(mail)).toContain("HTX Số 201");
   expect(unwrap(mail).match(/Thành Công/gu)).toHaveLength(20);
-  expect(mail.text.match(/Thẩm định/gu)!.length).toBeLessThan(20);
-  expect(countWords(mail)).toBeLessThanOrEqual(600);
+  expect(mail.text.match(/Thẩm định/gu)).toHaveLength(20);
+  expect(countHtmlWords(mail)).toBeLessThanOrEqual(600);
 });
 
 it("only counts an older review in the text, so that a program still finds that review's own email", () => {

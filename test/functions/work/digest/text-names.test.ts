@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { anId } from "#test/support/a-session.ts";
-import { aTask, countWords, digestOf, dueOn, numbers, old, unwrap } from "./sample-digests.ts";
+import { aTask, countHtmlWords, digestOf, dueOn, numbers, old, unwrap } from "./sample-digests.ts";
 import { buildSampleNotices } from "./sample-notices.ts";
 
 it("names an older review if it is the only one, because the email's link then takes its answer", () => {
@@ -35,7 +35,7 @@ it("names ten new dossiers however many nominees other work concerns", () => {
   );
   const mail = digestOf([], [...otherWork, ...numbers(10).map((number) => aTask("review", number))]);
   expect(mail.text.match(/HTX Số/gu)).toHaveLength(10);
-  expect(countWords(mail)).toBeLessThanOrEqual(600);
+  expect(countHtmlWords(mail)).toBeLessThanOrEqual(600);
 });
 
 it.each(["result opener", "result voter", "result deputy"])("names each winner once in the notice “%s”", (kind) => {
