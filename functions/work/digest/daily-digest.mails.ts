@@ -69,7 +69,7 @@ function buildWorkMail(facts: Addressed, digest: DailyDigest, held: readonly Mai
   const unlisted = requests.filter((request) => !list.news.some((task) => isAskedBy(task, request)));
   const rows = [...buildTaskRows(list, publicUrl, now), ...unlisted.map((one) => buildRequestRow(one, publicUrl))];
 
-  const topic = chooseTopic(digest, now);
+  const topic = chooseTopic(digest);
   const named = topic.kind === "review" && digest.reviews.length > 1 ? findOnly(topic.dossiers) : undefined;
   const newsCount = notices.length > 0 ? `, ${notices.length} tin mới` : "";
   const parts: DigestPart[] = [

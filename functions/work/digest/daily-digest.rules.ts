@@ -125,25 +125,21 @@ export type DigestTopic =
   | { readonly kind: "review" | "revision"; readonly dossiers: readonly Task[] }
   | { readonly kind: "row"; readonly row: TaskRow };
 
-/** The most urgent dossier comes first. If only one has news, the topic is that one, and no other's deadline. */
-export function chooseTopic({ reviews, returned, dossiers, rows }: DailyDigest, now: Instant): DigestTopic {
-  const [first, ...others] = urgencies.flatMap((urgency) =>
-    dossiers.filter((task) => urgencyForDueDate(dueOf(task), now) === urgency),
-  );
-  if (first?.kind === "review") return { kind: "review", dossiers: others.length === 0 ? [first] : reviews };
-  if (first) return { kind: "revision", dossiers: others.length === 0 ? [first] : returned };
+/** The news that is due first is the topic. If only one dossier has news, no other dossier's deadline is named. */
+export function chooseTopic({ reviews, returned, dossiers, rows }: DailyDigest): DigestTopic {
+  const [first] = sortByDeadline([...dossiers, ...rows]);
+  if (!first) throw new Error("A daily digest has no news");
 
-  const [row] = rows;
-  if (!row) throw new Error("A daily digest has no news");
-  return { kind: "row", row };
+  const row = rows.find((one) => one === first);
+  if (row) return { kind: "row", row };
+  if (first.kind === "review") return { kind: "review", dossiers: dossiers.length === 1 ? dossiers : reviews };
+  return { kind: "revision", dossiers: dossiers.length === 1 ? dossiers : returned };
 }
 
 export function formatTopic(topic: DigestTopic, now: Instant): string {
   if (topic.kind === "row") return describeRow(topic.row, now);
   return `${topic.kind === "review" ? "Cần ý kiến" : "Cần bổ sung hồ sơ"}, ${summarise(topic.dossiers, now)}`;
 }
-
-const urgencies = ["late", "due", "open"] as const;
 
 /** Names one dossier with its deadline, or counts several with the earliest deadline. */
 export function summarise(waiting: readonly ListedWork[], now: Instant): string {

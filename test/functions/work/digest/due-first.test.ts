@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { groupTasks, type Task } from "#functions/who-may-act/asked/task.rules.ts";
 import { manualReminderMail } from "#functions/work/digest/daily-digest.mails.ts";
 import { selectDailyDigest } from "#functions/work/digest/daily-digest.rules.ts";
+import { aTask, digestOf, dueOn, old } from "./sample-digests.ts";
 
 const morning = (day: number) => `2022-10-${day}T00:00:00.000Z`;
 
@@ -38,4 +39,17 @@ it("gives the earliest deadline in the subject of the desk's reminder", () => {
 
 it("stops reminding a leader of a vote that has passed on with a later deadline", () => {
   expect(selectOn(19, [{ ...oldest, digest: "never" }, dueFirst])).toBeUndefined();
+});
+
+it.each([
+  ["other work", "12", "20", /^(?!Cần ý kiến).*12\/10/u],
+  ["a dossier", "20", "12", /^Cần ý kiến.*12\/10/u],
+])("names %s in the subject if that news is due first", (_, objectionDay, reviewDay, subject) => {
+  const tasks = [aTask("review", 1, dueOn(reviewDay)), aTask("objection", 2, dueOn(objectionDay))];
+  expect(digestOf([], tasks).subject).toMatch(subject);
+});
+
+it("leaves late work without news out of the subject", () => {
+  const tasks = [aTask("review", 1), aTask("objection", 2, { ...old, ...dueOn("07") })];
+  expect(digestOf([], tasks).subject).toMatch(/^Cần ý kiến.*HTX Số 1/u);
 });
