@@ -34,7 +34,7 @@ export async function followCouncilDay(
 
   // The email comes first, because a repeat would not find the delay after the write.
   if (isLate(before) && !isLate(after)) await notifyAdministrators(deps, season);
-  return saveEdit(deps, { before, after, events: [], stage: { ...stage, due: after.due } });
+  return saveEdit(deps, { before, after, events: [], stage });
 }
 
 /** Each administrator gets one email for a change, however many dossiers it clears. */

@@ -26,7 +26,7 @@ export async function followIntake(
   const stage = await deps.nominations.findStage(id, visit);
   if (!stage || stage.answer) return before;
   const after = extendDeadline(before, { to, at, reason: "intake" });
-  return saveEdit(deps, { before, after, events: [], stage: { ...stage, due: to } });
+  return saveEdit(deps, { before, after, events: [], stage });
 }
 
 /** A shortened season still leaves the leader all working days since the change. */

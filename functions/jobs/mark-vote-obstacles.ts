@@ -14,7 +14,6 @@ import {
 } from "#functions/votes/session/session-nominations.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
@@ -52,25 +51,21 @@ export function createVoteObstacleMarker(
     const ownObstacle = (await obstacles).get(nomination.id);
     const { voteObstacle, isShareOutOfReach } = ownObstacle ?? findSmallCluster(season, vote, deps.clock.now());
     if (voteObstacle === wait.voteObstacle && isShareOutOfReach === wait.isShareOutOfReach) return nomination;
-    const after = { ...nomination, wait: { ...wait, voteObstacle, isShareOutOfReach } };
-    const isRemoved = stopsHolder(wait) && !stopsHolder(after.wait);
-    const change = isRemoved ? await planTimeToVote(deps, after) : { after };
-    return saveEdit(deps, { before: nomination, ...change, events: [] });
+    const marked = { ...nomination, wait: { ...wait, voteObstacle, isShareOutOfReach } };
+    const isRemoved = stopsHolder(wait) && !stopsHolder(marked.wait);
+    const after = isRemoved ? await planTimeToVote(deps, marked) : marked;
+    return saveEdit(deps, { before: nomination, after, events: [] });
   };
 }
 
 /** The holder could not open the vote until now, so the delay is not his. The end of a block gives time of its own. */
-async function planTimeToVote(
-  { clock, nominations }: ObstacleDeps,
-  nomination: Nomination,
-): Promise<{ readonly after: Nomination; readonly stage?: StageRecord }> {
+async function planTimeToVote({ clock, nominations }: ObstacleDeps, nomination: Nomination): Promise<Nomination> {
   const stage = await nominations.findStage(nomination.id, nomination.visit);
-  if (!stage || stage.answer || isBlocked(nomination)) return { after: nomination };
+  if (!stage || stage.answer || isBlocked(nomination)) return nomination;
 
   const at = clock.now();
   const due = extendedDueDate(stage, at);
-  if (due === stage.due) return { after: nomination };
-  return { after: extendDeadline(nomination, { at, to: due, reason: "obstacle-removed" }), stage: { ...stage, due } };
+  return due === stage.due ? nomination : extendDeadline(nomination, { at, to: due, reason: "obstacle-removed" });
 }
 
 /** Lists and the API do not read a cluster's seats, so they need this mark to name the desk in place of its leader. */

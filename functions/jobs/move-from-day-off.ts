@@ -21,6 +21,6 @@ export async function moveFromDayOff(
     before,
     after: extendDeadline(before, { to, at, reason: "day-off" }),
     events: [],
-    stage: { ...(isNoticeDue && { noticeDue: stage.due }), ...stage, due: to },
+    stage: { ...(isNoticeDue && { noticeDue: stage.due }), ...stage },
   });
 }

@@ -35,7 +35,7 @@ async function extendNomination(deps: ExtendDeps, id: Id, decisionId: Id, at: In
   if (due === stage.due && !hasSigningState) return;
 
   const after = extendDeadline(before, { at, to: due, reason: "draft-cancelled" });
-  await saveEdit(deps, { before, after, events: [], stage: { ...stage, due } });
+  await saveEdit(deps, { before, after, events: [], stage });
 }
 
 function isExtendedAt({ wait }: Nomination, at: Instant): boolean {

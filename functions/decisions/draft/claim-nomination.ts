@@ -38,7 +38,7 @@ export async function claimNomination(
       before: nomination,
       after: { ...extended, decisionId: id, updatedAt: at },
       events: isClaimedAlready ? [] : [{ kind: "decision-drafted", at, actor, facts: { decision: id, due } }],
-      ...(stage && !stage.answer && { stage: { ...stage, due } }),
+      ...(stage && !stage.answer && { stage }),
     });
   } catch (error) {
     if (!(error instanceof StaleWrite)) throw error;

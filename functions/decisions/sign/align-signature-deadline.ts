@@ -79,10 +79,5 @@ async function moveDeadline(deps: AlignDeps, before: Nomination, decision: Decis
   const last = decision.extensions?.at(-1) ?? ({ at: decision.openedAt, reason: "decision-drafted" } as const);
   const stage = await deps.nominations.findStage(before.id, before.visit);
   if (!stage || stage.answer) return;
-  await saveEdit(deps, {
-    before,
-    after: extendDeadline(before, { ...last, to }),
-    events: [],
-    stage: { ...stage, due: to },
-  });
+  await saveEdit(deps, { before, after: extendDeadline(before, { ...last, to }), events: [], stage });
 }

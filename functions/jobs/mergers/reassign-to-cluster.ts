@@ -87,7 +87,7 @@ async function saveReassignment(
   await saveEdit(deps, {
     before: nomination,
     after: { ...extended, ...next, wait, updatedAt: at },
-    stage: { ...stage, holder: next.holder, due },
+    stage: { ...stage, holder: next.holder },
     events: [{ kind: "reassigned", at, actor: { kind: "system" }, facts }],
   });
 }

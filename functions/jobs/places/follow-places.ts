@@ -37,7 +37,7 @@ async function saveMark(deps: PlaceDeps, before: Nomination, group: Cluster, isF
   const buildMail = isFull ? noPlaceMail : placeAddedMail;
   const mails = await buildMailsForRevisers(deps, after, (context) => buildMail(context, group.name));
 
-  const saved = await saveEdit(deps, { before, after, events: [], stage: { ...stage, due: after.due }, mails });
+  const saved = await saveEdit(deps, { before, after, events: [], stage, mails });
   await deps.mailer.sendQueued(...mails);
   return saved;
 }

@@ -108,7 +108,7 @@ export async function refreshConcerns(deps: RefreshDeps, nominations: readonly N
       return saveEdit(deps, {
         before,
         ...change,
-        ...(await followDuplicate(deps, before, change.after)),
+        after: await followDuplicate(deps, before, change.after),
         events: [],
       });
     }),
@@ -120,9 +120,9 @@ export async function followDuplicate(
   { clock, nominations }: Pick<Deps, "clock" | "nominations">,
   before: Nomination,
   after: Nomination,
-): Promise<Pick<NominationChange, "after" | "stage">> {
-  if (after.state !== "in-stage" || isDuplicate(before) === isDuplicate(after)) return { after };
-  if (isDuplicate(after)) return { after: { ...after, wait: { ...after.wait, duplicateSince: clock.now() } } };
+): Promise<Nomination> {
+  if (after.state !== "in-stage" || isDuplicate(before) === isDuplicate(after)) return after;
+  if (isDuplicate(after)) return { ...after, wait: { ...after.wait, duplicateSince: clock.now() } };
   return resumeAfterHold(before, after, await nominations.findStage(after.id, after.visit), clock.now());
 }
 

@@ -15,17 +15,14 @@ export const activeFreeze = ({ state, frozen }: Pick<Nomination, "state" | "froz
 /** Only a hold affects a count or an approved decision. For tasks, queues and deadlines, call `isBlocked`. */
 export const isFrozen = (nomination: HoldFields): boolean => onHoldSince(nomination) !== undefined;
 
-/**
- * Returns the updates for a nomination that resumes after a block, which `blocked` still has and `nomination` no longer
- * has.
- */
+/** Gives time back at the end of a block, which `blocked` still has and `nomination` no longer has. */
 export function resumeAfterHold(
   blocked: Nomination,
   nomination: Nomination,
   stage: StageRecord | undefined,
   at: Instant,
-): { readonly after: Nomination; readonly stage?: StageRecord } {
-  if (!stage || stage.answer) return { after: { ...nomination, updatedAt: at } };
+): Nomination {
+  if (!stage || stage.answer) return { ...nomination, updatedAt: at };
 
   // A hold costs the desk none of the time after the council's day, so its days are added to the vote's own deadline.
   const council = nomination.wait?.council;
@@ -34,7 +31,7 @@ export function resumeAfterHold(
 
   const extended = extendDeadline(nomination, { ...extension, to: due });
   const wait = { ...extended.wait, ...(council && { council: { ...council, ownDue: extension.to } }) };
-  return { after: { ...extended, wait, updatedAt: at }, stage: { ...stage, due } };
+  return { ...extended, wait, updatedAt: at };
 }
 
 export const freezeEventKinds: readonly EventKind[] = ["frozen", "unfrozen", "violation-found"];

@@ -23,7 +23,7 @@ export type Edited = Omit<Nomination, (typeof lifecycleFields)[number]>;
 export type Edit = {
   readonly before: Nomination;
   readonly after: Edited;
-  /** The open stage, with a new holder or due date for example. */
+  /** The open stage, with a new holder for example. Passing it unchanged saves a read when the deadline moves. */
   readonly stage?: Omit<StageRecord, "answer" | "answeredAt" | "answeredBy">;
 };
 

@@ -41,13 +41,18 @@ export async function saveMove({ nominations }: SaveDeps, request: MoveRequest):
   return { nomination, stage, mails };
 }
 
-/** Writes any change of a stored nomination that is not a move. */
+/** Writes any change of a stored nomination that is not a move. A new deadline also goes to its open stage. */
 export async function saveEdit(
   { nominations }: SaveDeps,
   edit: Edit & Omit<NominationChange, keyof Edit | "dossier" | "submitter">,
 ): Promise<Nomination> {
   checkEdit(edit);
-  return await nominations.save(edit, savePermit);
+  const { before, after } = edit;
+  if (after.due === undefined || after.due === before.due) return await nominations.save(edit, savePermit);
+
+  const stage: StageRecord | undefined = edit.stage ?? (await nominations.findStage(before.id, before.visit));
+  const moved = stage && !stage.answer && { stage: { ...stage, due: after.due } };
+  return await nominations.save({ ...edit, ...moved }, savePermit);
 }
 
 /** Writes a new nomination. Throws `StaleWrite` if its id is taken. */

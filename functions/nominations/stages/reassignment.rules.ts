@@ -18,7 +18,7 @@ export function applyReassignment(
   const extended = extendDeadline(nomination, { to: due, at, reason: cause });
   return {
     after: { ...extended, holder: seat, updatedAt: at },
-    stage: { ...stage, holder: seat, due },
+    stage: { ...stage, holder: seat },
     event: {
       kind: "reassigned",
       at,

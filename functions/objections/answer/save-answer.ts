@@ -49,13 +49,13 @@ export async function saveObjectionAnswer(
     const mails = answered.map((entry) => objectionAnswerMail(before, entry, { finding, answer, from, publicUrl }));
 
     const oldestUnanswered = objections.find((entry) => !entry.answeredAt && !answered.includes(entry));
-    const change = oldestUnanswered
-      ? { after: { ...withConcerns, wait: { ...before.wait, objectionSince: oldestUnanswered.at }, updatedAt: at } }
+    const after = oldestUnanswered
+      ? { ...withConcerns, wait: { ...before.wait, objectionSince: oldestUnanswered.at }, updatedAt: at }
       : await buildHoldRelease(deps, before, withConcerns, at);
 
     await saveEdit(deps, {
       before,
-      ...change,
+      after,
       objections: answered.map((entry) => ({ ...entry, answeredAt: at })),
       events,
       mails,
@@ -75,14 +75,14 @@ function buildAnswerEvent(
   return { kind: "objection-answered", at, actor, facts };
 }
 
-/** Builds the change that follows the last answer: the nomination loses its mark, and resumes unless it is closed. */
+/** After the last answer, the nomination loses its mark, and resumes unless it is closed. */
 async function buildHoldRelease(
   { nominations }: Pick<Deps, "nominations">,
   before: Nomination,
   { objected: _objected, ...after }: Nomination,
   at: Instant,
-) {
-  if (before.state === "closed") return { after: { ...after, updatedAt: at } };
+): Promise<Nomination> {
+  if (before.state === "closed") return { ...after, updatedAt: at };
 
   const stage = await nominations.findStage(before.id, before.visit);
   return resumeAfterHold(before, after, stage, at);

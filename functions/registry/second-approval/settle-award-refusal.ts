@@ -56,12 +56,12 @@ async function endHold(
   const resumed = resumeAfterHold(before, released, stage, at);
   const mails =
     stage && !isFrozen(released)
-      ? await buildMailsForOfficers(deps, resumed.after, (facts) => unfrozenOwnerMail(facts, stage, proposalId))
+      ? await buildMailsForOfficers(deps, resumed, (facts) => unfrozenOwnerMail(facts, stage, proposalId))
       : [];
 
   const saved = await saveEdit(deps, {
     before,
-    ...resumed,
+    after: resumed,
     events: [{ kind: "refusal-dropped", at, actor: { kind: "system" }, facts: { proposal: proposalId, state } }],
     mails,
   });

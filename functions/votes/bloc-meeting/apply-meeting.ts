@@ -116,7 +116,7 @@ const moveNomination = (
     // Only the vote waits for the end of intake, not its confirmation.
     const confirmBy = dueOfWait(stage.stage, deps.clock.now());
 
-    const { event, ...change } = applyReassignment(
+    const { after, event } = applyReassignment(
       {
         ...nomination,
         clusterId: bloc.id,
@@ -126,7 +126,7 @@ const moveNomination = (
       holder,
       { actor: { kind: "system" }, at: deps.clock.now(), reason },
     );
-    await saveEdit(deps, { before, ...change, events: [event] });
+    await saveEdit(deps, { before, after, events: [event], stage: { ...stage, holder } });
   });
 
 /** A nomination that was withdrawn in the meantime keeps that answer. */

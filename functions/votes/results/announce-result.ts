@@ -155,9 +155,10 @@ async function recordUndecided(
 
   const at = clock.now();
   const stage = await nominations.findStage(nomination.id, nomination.visit);
-  const due = stage && !stage.answer ? extendedDueDate(stage, at) : undefined;
-  const extended =
-    due === undefined ? nomination : extendDeadline(nomination, { to: due, at, reason: "vote-undecided" });
+  const isOpen = stage !== undefined && !stage.answer;
+  const extended = isOpen
+    ? extendDeadline(nomination, { to: extendedDueDate(stage, at), at, reason: "vote-undecided" })
+    : nomination;
   const mails = await buildMailsForOfficers(deps, extended, (context) => undecidedMail(context, sessionId));
 
   await saveEdit(deps, {
@@ -165,7 +166,7 @@ async function recordUndecided(
     after: { ...extended, updatedAt: at },
     events: [{ ...event, at }],
     mails,
-    ...(stage && due !== undefined && { stage: { ...stage, due } }),
+    ...(isOpen && { stage }),
   });
 }
 

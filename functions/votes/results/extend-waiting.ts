@@ -55,5 +55,5 @@ async function extendNomination(deps: ExtendDeps, { id, visit }: ListedNominatio
 
   const at = deps.clock.now();
   const after = { ...extendDeadline(before, { at, to: due, reason: "vote-ended" }), updatedAt: at };
-  await saveEdit(deps, { before, after, events: [], stage: { ...stage, due } });
+  await saveEdit(deps, { before, after, events: [], stage });
 }

@@ -204,12 +204,7 @@ it.each([
 it("keeps the mark after a hold, which moves the last day", async () => {
   const marked = await losePlace();
   const stage = await deps.nominations.findStage(id, marked.visit);
-  const { after } = resumeAfterHold(
-    { ...marked, objected: deps.clock.now() },
-    marked,
-    stage,
-    "2022-10-12T03:00:00.000Z",
-  );
+  const after = resumeAfterHold({ ...marked, objected: deps.clock.now() }, marked, stage, "2022-10-12T03:00:00.000Z");
   expect([lacksPlace(after), after.due]).toEqual([true, "2022-11-11T16:59:59.999Z"]);
 });
 

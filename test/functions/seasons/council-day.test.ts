@@ -197,7 +197,7 @@ describe("with a day", () => {
     deps.setNow(`${until}T03:00:00.000Z`);
     const [before, stage] = [await findDossier(), await deps.nominations.findStage(id, 1)];
     const held = { ...before, objected: `${from}T03:00:00.000Z` };
-    await saveEdit(deps, { before, events: [], ...resumeAfterHold(held, before, stage, deps.clock.now()) });
+    await saveEdit(deps, { before, events: [], after: resumeAfterHold(held, before, stage, deps.clock.now()) });
   }
 
   it("adds an earlier hold's days only to the vote's own deadline", async () => {

@@ -114,7 +114,11 @@ async function tellApart(
 
   const [current = after] = await withCurrentNotes(deps, [after]);
   const checked = addEventConcerns(current, [...history, event]);
-  await saveEdit(deps, { before: nomination, ...(await followDuplicate(deps, nomination, checked)), events: [event] });
+  await saveEdit(deps, {
+    before: nomination,
+    after: await followDuplicate(deps, nomination, checked),
+    events: [event],
+  });
 }
 
 async function findOpenRivals(deps: ResolveDeps, nomination: Nomination): Promise<Partial<Rivals>> {

@@ -52,8 +52,6 @@ function isSameAction({ kind, facts, actor }: NominationEvent, action: FreezeAct
 type FreezeUpdate = {
   readonly after: Nomination;
   readonly event: NewEvent;
-  /** The updated stage, if lifting the freeze extended its due date. */
-  readonly stage?: StageRecord;
 };
 
 /**
@@ -74,7 +72,7 @@ export function applyFreezeAction(
   const { frozen, ...unfrozen } = nomination;
   if (frozen && keepsFreeze(action))
     return { after: { ...nomination, frozen: { ...frozen, violationFoundAt: at }, updatedAt: at }, event };
-  return { ...resumeAfterHold(nomination, unfrozen, stage, at), event };
+  return { after: resumeAfterHold(nomination, unfrozen, stage, at), event };
 }
 
 /** Builds the audit event's kind and facts for a freeze action. */

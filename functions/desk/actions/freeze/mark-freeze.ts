@@ -25,7 +25,7 @@ type FreezeResult = {
   readonly outcome: "done" | "repeated" | "stale" | "not-under-way";
   readonly nomination: Nomination;
   /** The nomination's current stage; undefined between stages. */
-  readonly stage: StageRecord | undefined;
+  readonly stage: Pick<StageRecord, "holder" | "kind"> | undefined;
 };
 
 /**
@@ -63,17 +63,15 @@ async function attemptFreezeAction(
   if (change !== "nothing" || !matchesState) return leaveUnchanged("stale");
 
   const next = applyFreezeAction(nomination, currentStage, action, { seat, at: clock.now() });
-  const mails = await buildMails(next.after, next.stage ?? currentStage);
+  const mails = await buildMails(next.after, currentStage);
   const saved = await saveEdit(deps, {
     before: nomination,
     after: next.after,
     listedIn: decision,
     events: [next.event],
-    ...(next.stage && { stage: next.stage }),
     mails,
   });
   await mailer.sendQueued(...mails);
 
-  const stage = next.stage ? { ...next.stage, version: next.stage.version + 1 } : currentStage;
-  return { outcome: "done", nomination: saved, stage };
+  return { outcome: "done", nomination: saved, stage: currentStage };
 }

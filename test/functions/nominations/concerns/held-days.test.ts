@@ -28,8 +28,8 @@ function play(spans: Span[], lastDay: number) {
   for (let today = 0; today <= lastDay; today += 1) {
     for (const [kind, from, until] of spans) {
       if (from === today) after = { ...after, ...blocks[kind].start(day(today), after.wait) };
-      if (until === today)
-        ({ after, stage } = resumeAfterHold(after, { ...after, ...blocks[kind].end }, stage, day(today)));
+      if (until === today) after = resumeAfterHold(after, { ...after, ...blocks[kind].end }, stage, day(today));
+      stage = { ...stage, due: after.due };
     }
   }
   const answered = { ...stage, answer: { outcome: "advanced" }, answeredAt: day(lastDay) };

@@ -30,12 +30,25 @@ it.each([{ answer: { outcome: "advanced" } }, { visit: 2, version: 0 }])(
 it("lets an edit change the holder and the due date", async () => {
   const before = await deps.nominate();
   const change = { holder: { role: "desk", organisationId: "vca" }, due: "2022-12-01T16:59:59.999Z" } as const;
-  const stage = { ...(await deps.nominations.findStage(before.id, 1))!, ...change };
+  const stage = { ...(await deps.nominations.findStage(before.id, 1))!, holder: change.holder };
   await saveEdit(deps, { before, after: { ...before, ...change }, events: [], stage });
   expect([await deps.nominations.find(before.id), await deps.nominations.findStage(before.id, 1)]).toMatchObject([
     change,
     change,
   ]);
+});
+
+it.each([
+  ["moves an open stage's deadline with the nomination's", {}, true],
+  ["leaves the deadline of an answered stage", { answer: { outcome: "advanced" } }, false],
+])("%s", async (_, answered, isMoved) => {
+  const nomination = await deps.nominate();
+  const stage = { ...(await deps.nominations.findStage(nomination.id, 1))!, ...answered };
+  const before = await deps.nominations.save({ before: nomination, after: nomination, events: [], stage });
+
+  const due = "2022-12-01T16:59:59.999Z";
+  await saveEdit(deps, { before, after: { ...before, due }, events: [] });
+  expect((await deps.nominations.findStage(before.id, 1))?.due).toBe(isMoved ? due : stage.due);
 });
 
 it("creates only drafts", async () => {
