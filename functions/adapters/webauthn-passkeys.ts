@@ -5,7 +5,7 @@ import type { Clock } from "#functions/ports/system.ts";
 import { Passkey } from "#schemas/auth/passkey.ts";
 import { Slug } from "#schemas/primitives.ts";
 import { sha256Hex, keys } from "./dynamodb/keys.ts";
-import { buildOutboxWrites } from "./dynamodb/messaging/mail-outbox.ts";
+import { buildNewOutboxWrites } from "./dynamodb/messaging/mail-outbox.ts";
 import { buildPasskeyRemovalWrites } from "./dynamodb/seats/passkey-writes.ts";
 import type { WorkTable } from "./dynamodb/work-table.ts";
 import type { RecordSigning } from "./kms/kms-record-signing.ts";
@@ -110,13 +110,13 @@ export function webauthnPasskeys(
         ...passkey,
         stamp: await sign(signedFields(passkey)),
       };
-      await table.write([{ put }, ...buildOutboxWrites(mails, passkey.addedAt)]);
+      await table.write([{ put }, ...buildNewOutboxWrites(mails, passkey.addedAt)]);
       return true;
     },
     remove: async (passkeys, mails = []) => {
       if (passkeys.length === 0) return;
       const removedAt = clock.now();
-      await table.write([...buildPasskeyRemovalWrites(passkeys, removedAt), ...buildOutboxWrites(mails, removedAt)]);
+      await table.write([...buildPasskeyRemovalWrites(passkeys, removedAt), ...buildNewOutboxWrites(mails, removedAt)]);
       await addMarks(passkeys);
     },
     markRemovals: async (personId) => {

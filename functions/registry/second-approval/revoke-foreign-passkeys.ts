@@ -1,3 +1,5 @@
+import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { passkeysRemovedMail } from "../people/passkeys/passkey.mails.ts";
@@ -25,6 +27,6 @@ export async function revokeForeignPasskeys(
   if (foreign.length === 0) return;
   const names = foreign.map(({ name }) => name).join("; ");
   const mail = passkeysRemovedMail(recipient, names, proposalId);
-  await passkeys.remove(foreign, [mail]);
+  await retryOnConflict(async () => passkeys.remove(foreign, await excludeStoredMails({ mailer }, [mail])));
   await mailer.sendQueued(mail);
 }

@@ -68,6 +68,10 @@ export const uniqueMails = (mails: readonly Mail[]): Mail[] =>
 export const buildOutboxWrites = (mails: readonly Mail[], at: Instant): TableWrite[] =>
   uniqueMails(mails).map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)) }));
 
+/** Like `buildOutboxWrites`, for a change with no guard of its own: a stored email of the same id fails it as stale. */
+export const buildNewOutboxWrites = (mails: readonly Mail[], at: Instant): TableWrite[] =>
+  uniqueMails(mails).map((mail) => ({ put: buildMailItem(buildPendingMailRecord(mail, at)), when: "absent" }));
+
 /** Stores the emails that have no record yet, and returns the record of every email. */
 export async function storeMails(table: WorkTable, mails: readonly Mail[], at: Instant): Promise<MailRecord[]> {
   const store = async (records: readonly MailRecord[]): Promise<MailRecord[]> => {

@@ -5,6 +5,7 @@ import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Passkey } from "#schemas/auth/passkey.ts";
 import type { Person, RoleName } from "#schemas/registry/registry.ts";
@@ -95,8 +96,10 @@ async function addPasskey(
   ];
 
   const owner = { personId: person.id, name };
-  if (!(await passkeys.register(owner, form.get("made") ?? "", challenge, await excludeStoredMails({ mailer }, mails))))
-    return refuse("proof");
+  const isRegistered = await retryOnConflict(async () =>
+    passkeys.register(owner, form.get("made") ?? "", challenge, await excludeStoredMails({ mailer }, mails)),
+  );
+  if (!isRegistered) return refuse("proof");
   await mailer.sendQueued(...mails);
   return seeOther(`${routes.passkeys()}?said=added`);
 }
@@ -131,7 +134,7 @@ async function removePasskey(
   if (!provenPasskey || provenPasskey.id === target.id) return refuse("proof");
 
   const mail = passkeysRemovedMail(person, target.name, challenge.slice(0, 16));
-  await passkeys.remove([target], [mail]);
+  await retryOnConflict(async () => passkeys.remove([target], await excludeStoredMails({ mailer }, [mail])));
   await mailer.sendQueued(mail);
   return seeOther(`${routes.passkeys()}?said=removed`);
 }

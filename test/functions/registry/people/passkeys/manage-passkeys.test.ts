@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { parse } from "node-html-parser";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { managePasskeys } from "#functions/registry/people/passkeys/manage-passkeys.ts";
 import { ownPasskeysMessages } from "#functions/registry/people/passkeys/passkeys.messages.ts";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
@@ -224,5 +224,31 @@ describe("a request that dies after its save", () => {
     await post({ act: "ask", reason: "Mất điện thoại." });
     await cutOff(deps, "seatChanges.save", (dying) => seatChangeDriver(dying).answer("admin", "refused"));
     expect(await listQueuedRecipients("seat-refused")).toEqual(["chu-tich"]);
+  });
+});
+
+describe("a second click that overtakes the first", () => {
+  async function postTwice(method: "register" | "remove", fillForm: () => Record<string, string>) {
+    const spy = vi.spyOn(deps.passkeys, method).mockImplementation((async (...args: never[]) => {
+      spy.mockRestore();
+      await post(fillForm());
+      return Reflect.apply(deps.passkeys[method], undefined, args) as unknown;
+    }) as never);
+    return (await post(fillForm())).status;
+  }
+
+  it("announces a new passkey once", async () => {
+    const made = anAuthenticator().register(await loadChallenge());
+    expect(await postTwice("register", () => ({ act: "add", name: "Điện thoại", made }))).toBe(303);
+    expect(deps.mails.map(({ to }) => to.personId)).toEqual(["chu-tich", "admin"]);
+  });
+
+  it("announces a removal once", async () => {
+    const laptop = await addPasskey("Máy tính", await addPasskey("Điện thoại"));
+    const { id } = (await deps.passkeys.listByPerson("chu-tich")).find(({ name }) => name === "Điện thoại")!;
+    deps.mails.length = 0;
+    const challenge = await loadChallenge();
+    expect(await postTwice("remove", () => ({ act: "remove", id, proof: laptop.authenticate(challenge) }))).toBe(303);
+    expect([await passkeyNames(), deps.mails.length]).toEqual([["Máy tính"], 1]);
   });
 });
