@@ -1,28 +1,22 @@
 import * as z from "zod";
 import * as providers from "#functions/adapters/providers.ts";
-import { hasSignedIn } from "#functions/auth/start-web-session.ts";
 import { loadAwardsByUnit, loadFormerWordings } from "#functions/nominations/eligibility/past-awards.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { deploymentStep } from "#functions/serving/deployment-step.ts";
 import { step } from "#functions/serving/step.ts";
 import { refreshVoterChanges } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
-import { signInLinkTtlSeconds } from "#schemas/auth/web-session.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { listIgnoredKeys } from "#schemas/registry/ignored-keys.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
-import type { PastAward, Person } from "#schemas/registry/registry.ts";
-import { routes } from "#schemas/routes/routes.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
 import { LoadedRegistryCounts } from "#schemas/runtime/steps.ts";
-import { addSeconds, toLocalDate, isInForce } from "#schemas/values/dates.ts";
-import { findOrBuildPerson } from "../people/find-or-build-person.ts";
-import { firstAdministratorMail } from "../seats/first-administrator.mails.ts";
+import { appointFirstAdministrator } from "../seats/appoint-first-administrator.ts";
 import { cleanRegistryFile } from "./registry-file/clean-registry-file.ts";
 import { listDamagedNames, listUnknownReferences } from "./registry-file/file-warnings.rules.ts";
 import { placeAwards } from "./registry-file/place-awards.rules.ts";
 
-/** A registry data file, plus the email address of the first administrator if there has never been one. */
+/** A registry data file, plus the email address of the first administrator. */
 const LoadRegistryInput = RegistryFile.extend({
   firstAdministrator: z.email().toLowerCase().optional(),
 });
@@ -106,55 +100,6 @@ async function findKnownIds(
 async function loadWaitingGrants({ earlierAwards }: LoadRegistryDeps, unitId: string): Promise<PastAward[]> {
   const entries = await earlierAwards.listByOrganisation(unitId);
   return entries.filter((entry) => entry.source && isUnconfirmedAward(entry)).map(toPastAward);
-}
-
-type EmailOutcome = NonNullable<LoadedRegistryCounts["firstAdministratorEmail"]>;
-type AppointmentOutcome = Pick<LoadedRegistryCounts, "firstAdministratorEmail" | "firstAdministratorIgnored">;
-
-const ignoredReason =
-  "this system has already had an administrator. An administrator, the chairman or the council's chair can propose another. " +
-  "Without them, load a registry file, as functions/registry/seats/README.md shows";
-
-/**
- * Appoints the first administrator through an ordinary registry load and emails a sign-in link. Naming the same address
- * again resends the link until its owner has signed in, since an email can be lost or its link can expire.
- */
-async function appointFirstAdministrator(deps: LoadRegistryDeps, email: string): Promise<AppointmentOutcome> {
-  const { clock, registry } = deps;
-  const day = toLocalDate(clock.now());
-  const seats = await registry.listSeatsByOrganisation(nationalAllianceId);
-  const administratorTerms = seats.filter(({ role }) => role === "administrator");
-  const person = await findOrBuildPerson(deps, { name: email, email });
-  if (administratorTerms.length > 0) {
-    const isAdministrator = administratorTerms.some((seat) => seat.personId === person.id && isInForce(seat, day));
-    if (!isAdministrator) return { firstAdministratorEmail: "not-needed", firstAdministratorIgnored: ignoredReason };
-    return {
-      firstAdministratorEmail: (await hasSignedIn(deps, person)) ? "not-needed" : await sendSignInLink(deps, person),
-    };
-  }
-  const seat = { role: "administrator", organisationId: nationalAllianceId, from: day };
-  // Send the email first: if this fails halfway, the next run repeats both steps, so the administrator is never left
-  // without a link.
-  const outcome = await sendSignInLink(deps, person);
-  await deps.importRegistryFile(RegistryFile.parse({ people: [person], roles: [{ ...seat, personId: person.id }] }));
-  return { firstAdministratorEmail: outcome };
-}
-
-async function sendSignInLink(deps: LoadRegistryDeps, person: Person): Promise<EmailOutcome> {
-  const now = deps.clock.now();
-  const secret = deps.random.token();
-  const occasion = deps.hasher(secret).slice(0, 16);
-  const expires = addSeconds(now, signInLinkTtlSeconds);
-  await deps.webSessions.savePendingSignIn(secret, {
-    email: person.email,
-    returnTo: routes.registry(),
-    expires,
-  });
-  const isSent = await deps.mailer.sendSecret(
-    firstAdministratorMail(person, { publicUrl: deps.publicUrl, expires, occasion }),
-    secret,
-  );
-  return isSent ? "sent" : "not-sent";
 }
 
 export const handler = deploymentStep(

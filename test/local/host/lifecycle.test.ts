@@ -84,7 +84,7 @@ describe("after kill -9", () => {
 });
 
 describe("an empty system", () => {
-  it("emails the first ADMIN_EMAIL once and ignores later values", async () => {
+  it("emails the first ADMIN_EMAIL once, and ignores later values once she has signed in", async () => {
     await using folder = await createTempFolder();
     for (const ADMIN_EMAIL of ["first@vca.example", "first@vca.example", "second@vca.example"]) {
       await using host = spawnHostProcess(hostCommands.main, {

@@ -1,8 +1,10 @@
 import { readFileSync } from "node:fs";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { findUnapprovedAddresses } from "#functions/audit/checks/approved-addresses.rules.ts";
 import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
 import { loadRegistry } from "#functions/registry/import/load-registry.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { sampleRegistry } from "#test/support/sample-registry.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
@@ -19,8 +21,8 @@ const administrators = async () =>
   (await deps.registry.listHoldersByRole("administrator", deps.clock.now().slice(0, 10))).map(
     ({ person }) => person.email,
   );
-const openSignInLink = (method: "GET" | "POST") => {
-  const code = /code=([\w-]{43})\s/.exec(deps.mails[0]?.text ?? "")?.[1] ?? "";
+const openSignInLink = (method: "GET" | "POST", mailIndex = 0) => {
+  const code = /code=([\w-]{43})\s/.exec(deps.mails[mailIndex]?.text ?? "")?.[1] ?? "";
   const fields = new URLSearchParams({ code });
   return enterCode(deps, aPageRequest({ method, path: "/sign-in/code", query: fields, form: fields }));
 };
@@ -41,8 +43,6 @@ it("emails the named administrator again, even after the link expires, until the
   deps.setNow("2022-10-20T03:00:00.000Z");
   expect((await openSignInLink("POST")).status).toBe(422);
   deps.mails.length = 0;
-  await appoint("second@vca.example");
-  expect(deps.mails).toEqual([]);
   await appoint("first@vca.example");
   expect(deps.mails.map(({ to }) => to.email)).toEqual(["first@vca.example"]);
   expect((await openSignInLink("POST")).status).toBe(303);
@@ -87,6 +87,7 @@ it("reports an email that the SES sandbox refused, and sends it with the next lo
 
 it("says why it ignores another address, and nothing about the administrator's own", async () => {
   await appoint("first@vca.example");
+  await openSignInLink("POST");
   expect((await appoint("first@vca.example")).firstAdministratorIgnored).toBeUndefined();
   expect((await appoint("second@vca.example")).firstAdministratorIgnored).toContain("already had an administrator");
 });
@@ -97,4 +98,53 @@ it("replaces an administrator who is gone with the registry file that the guide 
   await loadRegistry(deps, RegistryFile.parse(JSON.parse(/```json\n([^`]+)```/u.exec(guide)![1]!)));
   deps.setNow("2027-01-05T03:00:00.000Z");
   expect(await administrators()).toContain("mai@lmhtx.example");
+});
+
+describe("a mistyped address", () => {
+  const load = (file: object) => deps.importRegistryFile(RegistryFile.parse(file));
+  const findMistyped = async () => (await deps.registry.findPersonByEmail("frist@vca.example"))!;
+  const mai = { id: "mai", name: "Trần Thị Mai", email: "mai@vca.example" };
+  beforeEach(async () => {
+    await appoint("frist@vca.example");
+    deps.setNow(new Date(Date.parse(deps.clock.now()) + 60_000).toISOString());
+  });
+
+  it("is corrected, and only the new address's link signs in", async () => {
+    expect(await appoint("first@vca.example")).toMatchObject({ firstAdministratorEmail: "sent" });
+    expect(await administrators()).toEqual(["first@vca.example"]);
+    expect(deps.mails.map(({ to }) => to.email)).toEqual(["frist@vca.example", "first@vca.example"]);
+    expect(await findMistyped()).toBeUndefined();
+    expect([(await openSignInLink("POST", 0)).status, (await openSignInLink("POST", 1)).status]).toEqual([422, 303]);
+  });
+
+  it("is corrected in the seat log, where the audit accepts it", async () => {
+    await appoint("first@vca.example");
+    const log = await deps.seatChanges.listEvents();
+    expect(seatsInLog(log).map(({ email }) => email)).toEqual(["first@vca.example"]);
+    expect(findUnapprovedAddresses(log, deps.clock.now().slice(0, 10))).toEqual([]);
+  });
+
+  it("is corrected again after a second typo", async () => {
+    await appoint("fisrt@vca.example");
+    await appoint("first@vca.example");
+    expect(await administrators()).toEqual(["first@vca.example"]);
+  });
+
+  it.each<[string, () => Promise<unknown>]>([
+    ["she has signed in", () => openSignInLink("POST")],
+    ["she has a name", async () => load({ people: [{ ...(await findMistyped()), name: "Lê Thị Hoa" }] })],
+    ["somebody has the new address", () => load({ people: [{ ...mai, email: "first@vca.example" }] })],
+    [
+      "there is a second national seat",
+      () =>
+        load({
+          people: [mai],
+          roles: [{ role: "desk", organisationId: "lien-minh-htx-viet-nam", personId: "mai", from: "2022-01-01" }],
+        }),
+    ],
+  ])("stays if %s", async (_condition, arrange) => {
+    await arrange();
+    expect((await appoint("first@vca.example")).firstAdministratorIgnored).toBeDefined();
+    expect([await administrators(), deps.mails.length]).toEqual([["frist@vca.example"], 1]);
+  });
 });
