@@ -21,7 +21,7 @@ export function assertDestination(destination: string): void {
 
 /** Throws `StartFailure` with rsync's own reason. */
 export function runRsync(options: readonly string[], from: string, to: string): void {
-  // Only where the remote shell would interpret the path, because a key that rrsync restricts refuses this option.
+  // Only where the remote shell would interpret the path, because without this option a leading `~` expands.
   const needsProtection = [from, to].some((path) => isRemote(path) && /[^\w.@:/~-]/u.test(path));
   const args = [...options, ...(needsProtection ? ["--protect-args"] : []), "--", from, to];
   const env = { RSYNC_RSH: remoteShell, ...process.env };
