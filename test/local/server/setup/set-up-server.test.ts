@@ -4,6 +4,7 @@ import { rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { paths } from "#infra/local/host/server/setup/machine.ts";
+import { setUpServer } from "#infra/local/host/server/setup/set-up-server.ts";
 import { readSettingsFile } from "#infra/local/host/server/setup/settings-file.ts";
 import { smtpPassword } from "../smtp-inbox.ts";
 import { createTestMachine } from "./test-machine.ts";
@@ -192,7 +193,7 @@ describe("a later run", () => {
   it("adds the second machine", async () => {
     const { setUp, setUpAnswering, read, printed } = await createConfigured({ COPY_TO: "" });
     await setUp("--new");
-    expect(printed.at(-1)).toContain("COPY_TO is not set");
+    expect(printed).toContainEqual(expect.stringContaining("COPY_TO is not set"));
     expect(await setUpAnswering(["", "", "", "", COPY_TO, "yes"])).toEqual([]);
     expect(read(paths.job)).toContain(COPY_TO);
   });
@@ -218,4 +219,44 @@ it.each([
   const { setUp, read, write } = await createConfigured();
   write(path, "my own\n");
   expect([await setUp("--new"), read(path)]).toEqual([[expect.stringContaining(lacking)], "my own\n"]);
+});
+
+describe("the certificate", () => {
+  it.each(["new", "live"])("is missed on a %s system, after the other steps", async (state) => {
+    const server = await createConfigured({ PUBLIC_URL: "https://suyton.coop.example:8443" });
+    if (state === "live") server.writeData("declared");
+    server.failures.set("handshake suyton.coop.example:8443", "alert internal error");
+
+    const todos = await server.setUp(state === "new" ? "--new" : undefined);
+
+    expect(todos).toEqual([expect.stringMatching(/DNS.*80 and 443.*tls internal.*alert internal error/su)]);
+    expect(server.hasRun(`${paths.wrapper} copy`)).toBe(true);
+  });
+
+  it("is not awaited for restored data, whose name still leads to the other machine", async () => {
+    const server = await createConfigured();
+    server.writeData("held");
+    await server.setUp();
+    expect([server.hasRun("systemctl restart"), server.hasRun("handshake")]).toEqual([true, false]);
+  });
+});
+
+it("names the first administrator's address, and the line that corrects it", async () => {
+  const server = await createConfigured();
+  await server.setUp("--new");
+  expect(server.printed.join("\n")).toMatch(/goes to admin@coop\.example.*ADMIN_EMAIL in \/etc\/suy-ton\.env/su);
+});
+
+it("warns of kept copies before it asks for the mail account, and of the providers before the password", async () => {
+  const { machine, printed } = await createTestMachine();
+  const answers = ["https://suyton.coop.example", "thu@coop.example", "127.0.0.1:465", "suyton"];
+  const ask = async (question: string) => {
+    printed.push(question);
+    return answers.shift() ?? Promise.reject(new Error("Interrupted"));
+  };
+  const operator = { terminal: { ask, askSecret: ask }, isDeclaredNew: true };
+
+  await expect(setUpServer(machine, operator)).rejects.toThrow("Interrupted");
+
+  expect(printed.join("\n")).toMatch(/keeps no copies.*SMTP_URL.*app password.*Microsoft 365.*The password/su);
 });

@@ -62,6 +62,10 @@ export async function createTestMachine() {
       printed.push(text);
     },
     run: (...words) => Promise.resolve(answer(words)),
+    awaitHandshake: (site) => {
+      const { isOk, output } = answer(["handshake", site.host]);
+      return Promise.resolve(isOk ? undefined : output);
+    },
   };
 
   return {

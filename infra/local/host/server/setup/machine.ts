@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { serverDataFolder } from "#infra/installation.ts";
 import { StartFailure } from "#infra/local/errors.ts";
+import { awaitHandshake } from "./await-handshake.ts";
 
 /** The machine that is being set up. */
 export type Machine = {
@@ -10,6 +11,7 @@ export type Machine = {
   readonly root: string;
   /** `output` is stdout followed by stderr. Never rejects. */
   readonly run: (program: string, ...args: string[]) => Promise<{ readonly isOk: boolean; readonly output: string }>;
+  readonly awaitHandshake: typeof awaitHandshake;
   readonly print: (text: string) => void;
 };
 
@@ -39,6 +41,7 @@ export const thisMachine: Machine = {
         resolve({ isOk: !error, output: (stdout + stderr).trim() || (error?.message ?? "") });
       });
     }),
+  awaitHandshake,
   print: console.log,
 };
 

@@ -6,6 +6,15 @@ import { type Machine, paths } from "./machine.ts";
 import type { Settings } from "./settings-file.ts";
 import { askYesOrNo, type Terminal } from "./terminal.ts";
 
+/** Comes before the question, and before the list of missing settings for an operator without a terminal. */
+export const mailAccountAdvice = [
+  "Use a mail relay that keeps no copies of sent emails, or else a mailbox that only you open.",
+  "Gmail and Microsoft 365 keep copies. Anybody who reads them has each sign-in code and ballot link, and sees how members voted.",
+].join("\n");
+
+const providerLogins =
+  "Gmail needs an app password, and Microsoft 365 is turning SMTP passwords off: its administrator must allow them, or use a relay";
+
 /** Asks for the parts of `SMTP_URL`, and tries the login, because a hidden password is easily mistyped. */
 export async function askMailServer(
   terminal: Terminal,
@@ -35,13 +44,13 @@ async function askSmtpUrl(terminal: Terminal): Promise<string> {
   const user = await terminal.ask("The user name on the mail server (Enter if it needs no login)");
   if (user === "") return `${scheme}://${host}`;
 
-  const password = await terminal.askSecret("The password, which is not shown");
+  const password = await terminal.askSecret(`${providerLogins}.\nThe password, which is not shown`);
   return `${scheme}://${encodeURIComponent(user)}:${encodeURIComponent(password)}@${host}`;
 }
 
 const adviceByFailure = {
   unreachable: "Check the host and port in SMTP_URL, that this machine may connect to them, and the account's quota",
-  misconfigured: "Check SMTP_URL, and that its account may send as MAIL_FROM",
+  misconfigured: `Check SMTP_URL, and that its account may send as MAIL_FROM. ${providerLogins}`,
   rejected: "Check ALARM_EMAIL",
   deferred: "Check ALARM_EMAIL, and that the account may send as MAIL_FROM, or try later",
 };

@@ -4,7 +4,7 @@ import { readOwnAlliance } from "../../own-alliance.ts";
 import { readHelpLine, readOperatorSettings, readPort, readTrustedProxies } from "../../settings.ts";
 import { readAddress, readPublicUrl, readSender, readSmtpUrl } from "../server-settings.ts";
 import { type Machine, paths } from "./machine.ts";
-import { askMailServer } from "./mail-server.ts";
+import { askMailServer, mailAccountAdvice } from "./mail-server.ts";
 import type { Settings } from "./settings-file.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -98,19 +98,23 @@ export async function collectSettings(
 
   if (!terminal) {
     const isNeeded = ({ neededBy }: Question) => neededBy === "every-system" || (neededBy === "new-system" && isNew);
+    if (open.some(isMailAccount)) machine.print(mailAccountAdvice);
     assertNoneMissing(open.filter(isNeeded));
     return added;
   }
 
   for (const question of open) {
     const known = { ...saved, ...added };
+    if (isMailAccount(question)) machine.print(`\n${mailAccountAdvice}`);
     const value = await repeatUntilValid(machine, () =>
-      question.name === "SMTP_URL" ? askMailServer(terminal, known) : ask(terminal, question),
+      isMailAccount(question) ? askMailServer(terminal, known) : ask(terminal, question),
     );
     if (value !== undefined) added[question.name] = value;
   }
   return added;
 }
+
+const isMailAccount = ({ name }: Question) => name === "SMTP_URL";
 
 /** An empty `PROVINCE` is the answer "national". */
 const isAnswered = (saved: Settings, name: string) => (name === "PROVINCE" ? name in saved : Boolean(saved[name]));

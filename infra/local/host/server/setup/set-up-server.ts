@@ -1,6 +1,7 @@
 import { StartFailure } from "#infra/local/errors.ts";
 import { readPort } from "../../settings.ts";
 import { readServerSettings } from "../server-settings.ts";
+import { checkCertificate } from "./check-certificate.ts";
 import { describePlannedFile, indent, installFile, planFile, type PlannedFile } from "./install-files.ts";
 import { assertProgramsInstalled, type Machine, paths, runOrThrow } from "./machine.ts";
 import { sendTestEmail } from "./mail-server.ts";
@@ -42,8 +43,11 @@ export async function setUpServer(machine: Machine, operator: Operator): Promise
   }
 
   const serverTodos = await startServer(machine, plan);
-  const jobTodos = plan.job ? await startNightlyJob(machine, plan.job, plan.settings) : [heldAdvice];
-  return [...todos, ...mailTodos, ...serverTodos, ...jobTodos];
+  if (!plan.job) return [...todos, ...mailTodos, ...serverTodos, heldAdvice];
+
+  const jobTodos = await startNightlyJob(machine, plan.job, plan.settings);
+  const certificateTodos = await checkCertificate(machine, plan.settings);
+  return [...todos, ...mailTodos, ...serverTodos, ...jobTodos, ...certificateTodos];
 }
 
 async function makePlan(machine: Machine, operator: Operator): Promise<Plan> {
@@ -60,8 +64,8 @@ async function makePlan(machine: Machine, operator: Operator): Promise<Plan> {
 }
 
 const lastStepByState: Readonly<Record<SystemState, string>> = {
-  new: "Send a test email, start a new and empty system, save its SYSTEM_ID, and run the nightly job once.",
-  live: "Send a test email, start or restart the server, save SYSTEM_ID if it is missing, and run the nightly job once.",
+  new: "Send a test email, start a new and empty system, save its SYSTEM_ID, run the nightly job once, and check HTTPS.",
+  live: "Send a test email, start or restart the server, save SYSTEM_ID if it is missing, run the nightly job once, and check HTTPS.",
   held: "Send a test email, start the server without going live, and save SYSTEM_ID if it is missing.",
   lost: "Start nothing, because this machine has no data.",
   moved: "Start nothing, because the service is disabled.",
@@ -94,8 +98,13 @@ async function startServer(machine: Machine, { state, settings, files }: Plan): 
   if (!settings["SYSTEM_ID"]) appendSettings(machine, { SYSTEM_ID: id });
 
   machine.print(`System ${id} is running. Check that ${settings["PUBLIC_URL"]} opens on another device.`);
-  if (state === "new")
-    machine.print(`${settings["ADMIN_EMAIL"]} gets a sign-in link. The alarm StartedEmpty is expected this once.`);
+  if (state === "new") {
+    machine.print(`The first administrator's sign-in link goes to ${settings["ADMIN_EMAIL"]}.`);
+    machine.print(
+      `If that address is wrong, correct the line ADMIN_EMAIL in ${paths.settings} now, and run setup again.`,
+    );
+    machine.print("The alarm StartedEmpty is expected this once.");
+  }
   machine.print(`Keep a copy of ${paths.settings} outside this machine, because no backup holds it.`);
 
   const isCaddyfileReady = files.some(({ path, action }) => path === paths.caddyfile && action !== "advise");
