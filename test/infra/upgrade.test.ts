@@ -37,6 +37,7 @@ const oneStepReleases = [
   "5009822e",
   "fc4c9f14",
   "5f708902",
+  "39da517b",
 ];
 const oneDeployment = { obstacles: [] };
 

@@ -30,6 +30,7 @@ const archivedAt = {
   "format-13-open-vote": "2022-10-14T02:40:47Z",
   "format-14-open-vote": "2022-10-10T03:41:58Z",
   "format-15-open-vote": "2022-10-18T02:41:29Z",
+  "format-16-open-vote": "2022-10-18T02:36:24Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

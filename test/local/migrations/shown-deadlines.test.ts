@@ -8,15 +8,18 @@ import { unpackOldFolder } from "./old-folder.ts";
 
 afterAll(closeBrowsers);
 
-it("shows the entered deadlines, and the dates that follow from them, as its release did", async () => {
-  await using folder = await unpackOldFolder("format-15-open-vote");
+it.each([
+  { name: "format-15-open-vote", what: "the entered deadlines", pageCount: 4 },
+  { name: "format-16-open-vote", what: "the council's day and a missed deadline", pageCount: 3 },
+] as const)("$name shows $what as its release did", async ({ name, pageCount }) => {
+  await using folder = await unpackOldFolder(name);
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
   await using cleanup = new AsyncDisposableStack();
   cleanup.defer(() => host.close());
   const administrator = await signedInBrowser(host.url, demoUsers.administrator);
   const pages = Object.entries(folder.facts().shown!);
 
-  expect(pages).toHaveLength(4);
+  expect(pages).toHaveLength(pageCount);
   for (const [path, texts] of pages) {
     const { text } = await administrator.open(path);
     for (const expected of texts) expect(text, path).toContain(expected);
