@@ -26,6 +26,9 @@ type Word = {
 const wordOrSentenceEnd = /[\p{L}\p{M}\u00a1-\u00ff]{1,40}|(?<end>[.:;!?\n])/gu;
 const legacyLetter = /[\u00a1-\u00ff\u03bc]/u;
 
+/** These prove no encoding: people retype them in Unicode within legacy words, and TCVN3's "ý" is Unicode's. */
+const inconclusiveLetters = /[ưƯơƠđĐăĂý]/gu;
+
 /**
  * Creates the decoder of one document. A legacy font does not prove a legacy encoding: people type Unicode in it, and
  * replace TCVN3's "ư", which Word hides as a soft hyphen. So each word is judged by its spelling. One that reads both
@@ -58,7 +61,7 @@ function listWordsInLegacyFont(pieces: readonly EncodedText[]): Word[] {
   const detected = detectLegacyFont(
     undeclared
       .split(" ")
-      .filter((word) => !/ư/iu.test(word))
+      .filter((word) => word.search(inconclusiveLetters) === -1)
       .join(" "),
   );
   const fontByEncoding = { tcvn3: "tcvn3", vni: "vni", unknown: detected, unicode: undefined } as const;
@@ -77,14 +80,15 @@ function listWordsInLegacyFont(pieces: readonly EncodedText[]): Word[] {
 }
 
 function weighSpelling(word: string, font: LegacyFont): number {
-  const withoutHorn = word.replaceAll(/ư/giu, "u");
-  if (neutralWord.test(withoutHorn)) return 0;
+  // Any ASCII letter can stand in, because only the word's other letters are weighed.
+  const masked = word.replaceAll(inconclusiveLetters, "u");
+  if (neutralWord.test(masked)) return 0;
 
   const decoded = wordDecoders[font](word);
   const hasInnerCapital = /\p{Ll}\p{Lu}/u.test(word);
   if (hasInnerCapital || !isWellSpelled(word)) return isWellSpelled(decoded) ? 1 : 0;
 
-  const readsBothWays = decoded !== word && isWellSpelled(decoded) && !unicodeLetter.test(withoutHorn);
+  const readsBothWays = decoded !== word && isWellSpelled(decoded) && !unicodeLetter.test(masked);
   return readsBothWays ? 0 : -1;
 }
 
