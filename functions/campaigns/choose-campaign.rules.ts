@@ -31,7 +31,7 @@ export function campaignFields(language: Language, campaigns: readonly Campaign[
 
 export type CampaignFields = ReturnType<typeof campaignFields>;
 
-type CampaignValues = { readonly [Name in keyof CampaignFields]?: string | undefined };
+export type CampaignValues = { readonly [Name in keyof CampaignFields]?: string | undefined };
 
 /** Returns the campaign that the fields select or describe, or undefined if one is missing. */
 export function resolveCampaign(

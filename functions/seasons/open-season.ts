@@ -19,7 +19,14 @@ import { findPledgeWarning, isWarningUnseen, withRegisteredCampaign } from "./pl
 import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { SeasonPage } from "./season.page.tsx";
-import { firstSeasonForm, listCampaignsToSave, nextSeasonForm, seasonForm, toSeason } from "./season.rules.ts";
+import {
+  firstSeasonForm,
+  listCampaignsToSave,
+  nextSeasonForm,
+  seasonForm,
+  toSeason,
+  withCampaignOfYear,
+} from "./season.rules.ts";
 
 const dependencies = [providers.clock, providers.registry];
 
@@ -51,7 +58,7 @@ async function serveSeasonForm(deps: OpenSeasonDeps, request: AuthorisedRequest)
     : firstSeasonForm(await suggestAwardYear(deps, today), today);
 
   return serveForm(request, {
-    form: seasonForm(language, campaigns, campaignYears, form),
+    form: seasonForm(language, campaigns, campaignYears, form, today),
     defaults: withRegisteredCampaign(defaults, campaignYears),
     render: (state) => {
       const warning = findPledgeWarning(state.input, campaignYears, today);
@@ -60,7 +67,7 @@ async function serveSeasonForm(deps: OpenSeasonDeps, request: AuthorisedRequest)
     save: async (values) => {
       const farDay = questionFarDay(language, values, form);
       if (farDay !== undefined) return { errors: { closes: farDay } };
-      const campaign = getChosenCampaign(values, campaigns);
+      const campaign = getChosenCampaign(withCampaignOfYear(values, today), campaigns);
       if (isWarningUnseen(findPledgeWarning(form, campaignYears, today), form))
         return { errors: { pledge: errors.warning } };
 

@@ -1,5 +1,10 @@
 import { defaultCampaignName } from "#functions/campaigns/choose-campaign.messages.ts";
-import { resolveCampaign, campaignFields, checkNewCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
+import {
+  type CampaignValues,
+  resolveCampaign,
+  campaignFields,
+  checkNewCampaign,
+} from "#functions/campaigns/choose-campaign.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { type FieldInput, defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
@@ -10,6 +15,7 @@ import { type Campaign, type Season, SeasonKind } from "#schemas/registry/regist
 import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { listSeasonAwards } from "#schemas/rules/provincial.rules.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isInForce, addDays } from "#schemas/values/dates.ts";
 import { slugify } from "#schemas/values/normalise-text.ts";
 import { checkCouncilDay, councilDayField } from "./council-day-field.rules.ts";
@@ -21,7 +27,7 @@ const firstSeasonDays = 90;
 
 export const suggestLastDay = (opens: LocalDate): LocalDate => addDays(opens, firstSeasonDays);
 
-/** Returns the default form for the very first season. Its campaign ends with it, or with a year that has passed. */
+/** Returns the default form for the very first season. */
 export function firstSeasonForm(year: number, today: LocalDate): FieldInput {
   const closes = suggestLastDay(today);
   return {
@@ -31,14 +37,39 @@ export function firstSeasonForm(year: number, today: LocalDate): FieldInput {
     opens: today,
     closes,
     campaign: "new",
-    campaignName: defaultCampaignName(year),
-    campaignFrom: `${year}-01-01`,
-    campaignUntil: year < yearOf(today) ? `${year}-12-31` : closes,
+    ...suggestCampaign(year, closes, today),
     flags: "3",
     published: "10",
     pledge: "required",
     awards: nationalAwardCodes,
   };
+}
+
+/** The campaign ends with the season, or with a year that has passed. */
+const suggestCampaign = (year: number, closes: LocalDate, today: LocalDate) => ({
+  campaignName: defaultCampaignName(year),
+  campaignFrom: `${year}-01-01`,
+  campaignUntil: year < yearOf(today) ? `${year}-12-31` : closes,
+});
+
+/**
+ * Moves the campaign that the first season's form suggested to the chosen year, if nobody has changed it and it cannot
+ * cover the season. The posted fields stay as they are, so that a year that is changed back finds its campaign again.
+ */
+export function withCampaignOfYear<Values extends CampaignValues & SeasonBasics>(
+  values: Values,
+  today: LocalDate,
+): Values {
+  const { year, closes, campaignName, campaignFrom, campaignUntil } = values;
+  const campaign = resolveCampaign(values, []);
+  if (!campaign || year === undefined || closes === undefined || canCoverSeason(campaign, values)) return values;
+
+  // Both years count, because the suggested one changes once the season is stored, and a form may be sent twice.
+  const suggestedYears = [yearOf(today) - 1, yearOf(today)].filter((suggested) => suggested !== year);
+  const isUnchanged = suggestedYears
+    .map((suggested) => suggestCampaign(suggested, suggestLastDay(today), today))
+    .some((fields) => canonicalJson(fields) === canonicalJson({ campaignName, campaignFrom, campaignUntil }));
+  return isUnchanged ? { ...values, ...suggestCampaign(year, closes, today) } : values;
 }
 
 /**
@@ -187,6 +218,7 @@ export function seasonForm(
   campaigns: readonly Campaign[],
   years: readonly CampaignYear[],
   posted: URLSearchParams,
+  today: LocalDate,
 ) {
   const { errors } = seasonMessages[language];
   return defineForm(
@@ -200,7 +232,8 @@ export function seasonForm(
       published: publicationDaysField(language),
       pledge: pledgeField(language),
     },
-    (values) => {
+    (typed) => {
+      const values = withCampaignOfYear(typed, today);
       // The campaign that has the year's registration is extended instead, because no other would do.
       const isRegistered = years.some(({ campaignId, year }) => campaignId === values.campaign && year === values.year);
       const campaign = isRegistered ? undefined : resolveCampaign(values, campaigns);

@@ -100,6 +100,21 @@ describe.each([
 });
 
 describe("last year's campaign", () => {
+  const thisYear = { name: "Thi đua năm 2027", year: "2027" };
+
+  it.each([
+    [thisYear, "2027-04-02"],
+    [{ ...thisYear, closes: "30/11/2027" }, "2027-11-30"],
+  ])("moves to the year chosen in %j, and its form can be sent twice", async (changes, until) => {
+    const form = fillServedForm(await national(), changes);
+
+    expect([(await national(form)).status, (await national(form)).status]).toEqual([303, 303]);
+    const id = "phong-trao-thi-dua-nam-2027";
+    expect(await deps.registry.listSeasons()).toMatchObject([{ year: 2027, campaignId: id }]);
+    expect(await deps.registry.findCampaign(id)).toMatchObject({ from: "2027-01-01", until });
+    expect(await deps.registry.findCampaign("phong-trao-thi-dua-nam-2026")).toBeUndefined();
+  });
+
   it("is extended to the season's last day, without a warning about pledges", async () => {
     const page = await national();
     expect(page.body).not.toContain("Giao ước sẽ không được kiểm tra");
@@ -108,19 +123,23 @@ describe("last year's campaign", () => {
     expect(await deps.registry.findCampaign("phong-trao-thi-dua-nam-2026")).toMatchObject({ until: "2027-04-02" });
   });
 
-  it.each([{ campaignUntil: "30/12/2026" }, { closes: "01/01/2028" }, { year: "2027" }])(
-    "is refused with %j",
-    async (changes) => {
-      expect((await national(fillServedForm(await national(), changes))).body).toContain("Phong trào phải có hiệu lực");
-      expect(await deps.registry.listSeasons()).toEqual([]);
-    },
-  );
+  it.each([
+    { campaignUntil: "30/12/2026" },
+    { closes: "01/01/2028" },
+    { ...thisYear, campaignName: "Xây dựng nông thôn mới" },
+    { ...thisYear, campaignFrom: "01/02/2026" },
+    { ...thisYear, campaignUntil: "30/12/2026" },
+  ])("is refused with %j", async (changes) => {
+    expect((await national(fillServedForm(await national(), changes))).body).toContain("Phong trào phải có hiệu lực");
+    expect(await deps.registry.listSeasons()).toEqual([]);
+  });
 
   it("does not hide the question about a mistaken year", async () => {
     const asked = await national(fillServedForm(await national(), { year: "2027" }));
     expect(asked.body).toContain("Tên đợt xét ghi năm 2026, nhưng năm công tác được xét là 2027");
 
     expect((await national(fillServedForm(asked, { year: "2026" }))).status).toBe(303);
+    expect(await deps.registry.listSeasons()).toMatchObject([{ campaignId: "phong-trao-thi-dua-nam-2026" }]);
   });
 
   it("is not suggested for the new year's pledges", async () => {
