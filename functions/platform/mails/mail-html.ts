@@ -101,8 +101,9 @@ const emphasise = (html: string, colour: string): string => `<strong style="colo
 const buttonPadding = "14px 24px";
 const buttonCell = `align="center" bgcolor="${colours.red}" style="border-radius:9px;mso-padding-alt:${buttonPadding};${bodyText}"`;
 
+/** The link repeats its cell's background, because spam filters take white text without one for hidden text. */
 const renderButtonLink = ({ label, url }: { readonly label: string; readonly url: string }): string =>
-  `<a href="${escapeHtml(url)}" style="display:block;padding:${buttonPadding};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeHtml(label)}</a>`;
+  `<a href="${escapeHtml(url)}" style="display:block;padding:${buttonPadding};background-color:${colours.red};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeHtml(label)}</a>`;
 
 function renderButton({ label, url, lead }: Extract<MailBlock, { kind: "button" }>): string {
   const button = `<table ${layoutTable}><tr><td ${buttonCell}>${renderButtonLink({ label, url })}</td></tr></table>`;

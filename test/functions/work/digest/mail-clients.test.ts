@@ -11,7 +11,7 @@ const supported = [
   "a br div h1 h2 li p strong table td tr ul",
   "align bgcolor border cellpadding cellspacing colspan href style width",
   "border-bottom border-top color font-family font-size font-weight line-height margin padding padding-left",
-  "text-align text-decoration",
+  "background-color text-align text-decoration",
 ];
 /** Some clients ignore these. They then draw square corners, or use the table or `mso-` property beside it. */
 const dispensable = [
@@ -39,6 +39,13 @@ it("uses only the elements, attributes and styles that work in Gmail and Outlook
   ]);
   expect(used).toContain("h2");
   expect([...new Set(used).difference(allowed)]).toEqual([]);
+});
+
+it("gives a button's white link its own background, so that no spam filter takes it for hidden text", () => {
+  const links = buildSentHtml("HTX Pô Kô").flatMap((html) => parse(html).querySelectorAll("a[style*='#ffffff']"));
+  expect(links).not.toEqual([]);
+  for (const link of links)
+    expect(link.getAttribute("style")).toContain(`background-color:${link.parentNode.getAttribute("bgcolor")};`);
 });
 
 it("stays under the 102 KB at which Gmail cuts an email, with 200 dossiers and every notice", () => {
