@@ -1,13 +1,11 @@
-import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isEndedByAddressChange } from "#schemas/rules/registry/address.rules.ts";
-import { type OwnAlliance } from "#schemas/runtime/env.ts";
 import { addSeconds, toLocalDate, endOfDay } from "#schemas/values/dates.ts";
-import { type InvitationRound, pledgeInvitationMail, officerInvitationMail } from "./pledge.mails.ts";
+import { type InvitationRound, pledgeInvitationMail } from "./pledge.mails.ts";
 
 /** How long a link stays valid after registration closes, so that it still shows the signed pledge. */
 const linkGraceSeconds = 60 * 86_400;
@@ -23,28 +21,6 @@ export async function buildPledgeInvitations(
 ): Promise<readonly Mail[]> {
   const invitees = await listPledgeInvitees(deps, year);
   return invitees.map((invitee) => buildPledgeInvitation(deps, year, invitee, round));
-}
-
-/**
- * Builds one email for each officer of a province who has had none for this year. It has the page's address and no link
- * of its own, because an officer's home page already shows the task.
- */
-export async function buildOfficerInvitations(
-  { clock, mailer, publicUrl, registrySheets }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registrySheets">,
-  year: CampaignYear,
-  { name: office, province }: OwnAlliance,
-): Promise<Mail[]> {
-  const today = toLocalDate(clock.now());
-  const seated = (await registrySheets.listUnits([province], today))
-    .filter(({ hasEnded }) => !hasEnded)
-    .flatMap(({ organisation: unit, officers }) => officers.map((to) => ({ unit, to })));
-  const mails = [...Map.groupBy(seated, ({ to }) => to.id).values()].flatMap(([first, ...others]) => {
-    if (!first) return [];
-    const path = others.length === 0 ? routes.campaignUnit(year.id, first.unit.id) : routes.nominations();
-    const units = [first, ...others].map(({ unit }) => unit.name);
-    return officerInvitationMail(year, { office, units, to: first.to, url: `${publicUrl}${path}` });
-  });
-  return excludeStoredMails({ mailer }, mails);
 }
 
 /**

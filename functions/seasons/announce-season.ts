@@ -1,4 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { listProvinceOfficers } from "#functions/registry/organisations/province-officers.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -27,25 +28,32 @@ export async function announceSeason(
   season: Season,
   alliance: Organisation,
 ): Promise<void> {
-  const units = await registrySheets.listUnits([alliance.province], toLocalDate(clock.now()));
-  const officers = units.flatMap(({ hasEnded, officers: held }) => (hasEnded ? [] : held));
+  const officers = await listProvinceOfficers({ clock, registrySheets }, alliance.province);
   const id = `season-opened-${hasher(season.id).slice(0, 16)}`;
   const url = `${publicUrl}${routes.home()}`;
   const lastDay = { seasonId: season.id, closes: season.closes };
-  await mailer.send(
-    ...officers.map((to) => ({ ...seasonOpenedMail(id, { season, office: alliance.name, to, url }), lastDay })),
+  await mailer.announce(
+    officers.map(({ person: to }) => ({
+      ...seasonOpenedMail(id, { season, office: alliance.name, to, url }),
+      lastDay,
+    })),
   );
 }
 
-/** Rebuilds a queued announcement with the season's present dates. No later email tells an officer without a draft. */
+/**
+ * Rebuilds a queued announcement with the season's present dates, because no later email tells an officer without a
+ * draft. Returns undefined if the season is removed or closed.
+ */
 export async function refreshAnnouncement(
-  { publicUrl, registry }: Pick<Deps, "publicUrl" | "registry">,
+  { clock, publicUrl, registry }: Pick<Deps, "clock" | "publicUrl" | "registry">,
   mail: Mail,
   seasonId: string,
 ): Promise<Mail | undefined> {
   const [season, to] = await Promise.all([registry.findSeason(seasonId), registry.findPerson(mail.to.personId)]);
-  const alliance = season?.allianceId === undefined ? undefined : await registry.findOrganisation(season.allianceId);
-  if (!season || !to || !alliance) return undefined;
+  if (!season || season.removed || season.closes < toLocalDate(clock.now())) return undefined;
+
+  const alliance = season.allianceId === undefined ? undefined : await registry.findOrganisation(season.allianceId);
+  if (!to || !alliance) return undefined;
   const url = `${publicUrl}${routes.home()}`;
   return { ...seasonOpenedMail(mail.id, { season, office: alliance.name, to, url }), id: mail.id, to: mail.to };
 }

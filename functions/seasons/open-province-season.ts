@@ -7,6 +7,7 @@ import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissi
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
+import { loadSlowAnnouncement } from "#functions/registry/organisations/province-officers.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -56,11 +57,13 @@ async function serveSeasonForm(deps: ProvinceSeasonDeps, request: AuthorisedRequ
   const hasCurrent = seasons.some(({ closes }) => closes >= today);
   // A further season is not for last year, even while last year's is still open.
   const year = seasons.length > 0 ? yearOf(today) : await suggestAwardYear(deps, today, { allianceId, isServedAlone });
+  const slowAnnouncement = isServedAlone ? await loadSlowAnnouncement(deps, alliance.province) : undefined;
 
   return serveForm(request, {
     form: provinceSeasonForm(language, allianceId, today, isServedAlone),
     defaults: suggestSeason(alliance, seasons[0], { year, opens: today }, isServedAlone),
-    render: (form) => ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: request.query.get("said"), form }),
+    render: (form) =>
+      ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: request.query.get("said"), slowAnnouncement, form }),
     save: async (values) => {
       const otherYear = questionNamedYear(language, values, request.form);
       if (otherYear !== undefined) return { errors: { year: otherYear } };

@@ -6,8 +6,10 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import type { SlowAnnouncement } from "#functions/platform/mails/announcements.rules.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { blocMessages } from "#functions/registry/blocs/blocs.messages.ts";
+import { SlowAnnouncementNote } from "#functions/registry/organisations/slow-announcement.page.tsx";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
@@ -27,18 +29,20 @@ type ListProps = {
   /** A season accepts nominations now or later, so a new one is rarely wanted. */
   readonly hasCurrent: boolean;
   readonly said: string | null;
+  readonly slowAnnouncement?: SlowAnnouncement | undefined;
 };
 
 /** Renders a province's seasons and the form that opens one. */
 export function ProvinceSeasonsPage(props: ListProps) {
   const { language } = usePageContext();
-  const { alliance, seasons, hasCurrent, said, form } = props;
+  const { alliance, seasons, hasCurrent, said, slowAnnouncement, form } = props;
   const messages = provinceSeasonMessages[language];
   const fields = (
     <ConfirmStep draftChoices action={provinceSeasonsPath(alliance.id)} submitLabel={seasonMessages[language].act}>
       <FormFields form={form} />
       <DayAskedField form={form} />
       <YearAskedField form={form} />
+      {slowAnnouncement && <SlowAnnouncementNote {...slowAnnouncement} />}
     </ConfirmStep>
   );
   return (

@@ -23,6 +23,7 @@ export function buildEnvironment(sources: EnvironmentSources): Env {
     SESSION_MACHINE_ARN: resourceArns.machines.session,
     DECISION_MACHINE_ARN: resourceArns.machines.decision,
     MAIL_FROM: `${resourceArns.sender.name} <${resourceArns.sender.address}>`,
+    MAIL_DAILY_LIMIT: "0",
     HELP_LINE: settings.helpLine,
     OPERATOR_NAME: settings.operatorName ?? "",
     OPERATOR_CONTACT: settings.operatorContact ?? "",

@@ -42,6 +42,7 @@ Server mode, for real people behind a TLS proxy:
   SMTP_URL     the mail server, as smtp://USER:PASSWORD@HOST:PORT or smtps://...
   PUBLIC_URL   the site's https address
   MAIL_FROM    sender, as "Name <address>"
+  MAIL_DAILY_LIMIT  emails that the account may send a day (default 500; 0 for no limit)
   ALARM_EMAIL  recipient of alarms (optional)
   SYSTEM_ID    printed by the first start; the server then starts only with that data`,
   },

@@ -142,6 +142,8 @@ export const Mail = z.object({
   grant: z.object({ title: z.string(), awardee: z.string() }).optional(),
   /** Set if the email is about a season's last day, so that it is dropped if that day moves. */
   lastDay: z.object({ seasonId: Slug, closes: LocalDate }).optional(),
+  /** Set if the email invites an officer to this year's pledge, so that it is rebuilt if it leaves later. */
+  campaignYearId: z.string().optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),
   /** The times of the news that a daily digest knew from its last minute. */

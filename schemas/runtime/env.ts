@@ -22,6 +22,8 @@ export const TrustedProxies = z
     return list.split(",").every((range) => Range.safeParse(range.trim()).success);
   }, "must list IP addresses or CIDR ranges, as in 192.0.2.7,2001:db8::/32");
 
+export const MailDailyLimit = z.string().regex(/^\d{1,7}$/u, "must be a whole number of emails, or 0 for no limit");
+
 const noticeLine = (maxLength: number) =>
   z
     .string()
@@ -66,6 +68,8 @@ export const Env = z.object({
   DECISION_MACHINE_ARN: NonEmptyString,
   /** The fixed sender, `Name <address>`. */
   MAIL_FROM: NonEmptyString,
+  /** How many emails the mail account may send in a day. 0 if it has no such limit. */
+  MAIL_DAILY_LIMIT: MailDailyLimit,
   /** Names the stack, so that its data is recognised as a copy in any other. */
   INSTALLATION_ID: NonEmptyString,
   /** The help phone number, shown on every email and page. */

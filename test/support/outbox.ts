@@ -85,6 +85,12 @@ export const fakeOutbox = (
     send: async (...outgoing) => {
       for (const mail of validateMails(outgoing)) await inTurn(mail, () => sendOnce(mail));
     },
+    announcementsPerDay: undefined,
+    announce: async (outgoing) => {
+      const unsent = validateMails(outgoing).filter(({ id }) => !isSent(id));
+      await mailer.send(...unsent);
+      return unsent.length;
+    },
     dropHeld: () => Promise.resolve(),
     sendQueued: async (...outgoing) => {
       const results: boolean[] = [];

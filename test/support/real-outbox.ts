@@ -13,7 +13,7 @@ type SesRequest = { EmailTags: [{ Value: string }]; Destination: { ToAddresses: 
 export type RealOutbox = Awaited<ReturnType<typeof startRealOutbox>>;
 
 /** Starts the real mailer on a fixture's table. It decides what is a repeat, what stays queued and which bounces count. */
-export async function startRealOutbox(fixture: StoredFixture) {
+export async function startRealOutbox(fixture: StoredFixture, dailyLimit = 0) {
   const sent: { id: string; to: string; body: string }[] = [];
   const ses = await startLoopbackServer(async (request, response) => {
     const body = String(await buffer(request));
@@ -23,18 +23,28 @@ export async function startRealOutbox(fixture: StoredFixture) {
   });
   vi.stubEnv("AWS_ENDPOINT_URL_SESV2", ses.url);
 
-  const table = dynamoWorkTable(localConfig.tables.work);
-  const mailer = sesMailer(
-    table,
-    { ...fixture, sign: kmsRecordSigner(localConfig.keys.access) },
-    { from: "Suy Tôn <suy-ton@vca.example>", helpLine: "024", privacyUrl: "https://suyton.example/privacy" },
-  );
   return {
-    ports: { mailer, mailRecords: dynamoMailRecords(table) },
+    ports: createMailPorts(fixture, dailyLimit),
     sent,
     close: () => {
       vi.unstubAllEnvs();
       return ses.close();
     },
   };
+}
+
+/** The real mailer and its records. It sends to the SES endpoint in the environment. */
+export function createMailPorts(fixture: StoredFixture, dailyLimit: number) {
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const mailer = sesMailer(
+    table,
+    { ...fixture, sign: kmsRecordSigner(localConfig.keys.access) },
+    {
+      from: "Suy Tôn <suy-ton@vca.example>",
+      helpLine: "024",
+      privacyUrl: "https://suyton.example/privacy",
+      dailyLimit,
+    },
+  );
+  return { mailer, mailRecords: dynamoMailRecords(table) };
 }

@@ -25,6 +25,7 @@ export const mailer = provide("mailer", () =>
     },
     {
       from: readSetting("MAIL_FROM"),
+      dailyLimit: Number(readSetting("MAIL_DAILY_LIMIT")),
       helpLine: readSetting("HELP_LINE"),
       privacyUrl: `${readSetting("PUBLIC_URL")}${routes.privacy()}`,
     },

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { createAtFirstCall } from "#functions/platform/inject.ts";
+import { scheduleAnnouncements, toAnnouncementsPerDay } from "#functions/platform/mails/announcements.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -16,6 +17,7 @@ import {
   buildMailItem,
   buildPendingMailRecord,
   claimMail,
+  requeueDroppedMails,
   storeMails,
   uniqueMails,
 } from "../dynamodb/messaging/mail-outbox.ts";
@@ -47,6 +49,9 @@ type MailQueue = {
   readonly liveSince: Instant;
 };
 
+/** `dailyLimit` is how many emails the account may send in a day, or 0. */
+type MailerSettings = SenderSettings & { readonly dailyLimit?: number };
+
 /** Returns the current version of a queued email, or undefined to drop it. */
 type RefreshMail = Parameters<Mailer["retryPending"]>[0];
 
@@ -57,10 +62,11 @@ type RefreshMail = Parameters<Mailer["retryPending"]>[0];
 export function sesMailer(
   table: WorkTable,
   deps: LinkIssuerDeps & Pick<Deps, "operation" | "ownAlliance">,
-  settings: SenderSettings,
+  { dailyLimit = 0, ...settings }: MailerSettings,
 ): Mailer {
   const { clock, operation } = deps;
   const send = createAtFirstCall(async () => (await import("./ses-sender.ts")).sesSender(settings));
+  const announcementsPerDay = toAnnouncementsPerDay(dailyLimit);
   let pausedUntil = "";
 
   let knownLiveUntil = "";
@@ -183,6 +189,15 @@ export function sesMailer(
       await sendStored(await storeMails(table, mails, at), at);
     },
 
+    announcementsPerDay,
+
+    announce: async (mails) => {
+      const now = clock.now();
+      const records = await storeAnnouncements(table, uniqueMails(mails), { now, perDay: announcementsPerDay });
+      await sendStored(records, now);
+      return records.length;
+    },
+
     dropHeld: async (held) => {
       await mapInBatches(held, (record) => recordOutcome(record, { state: "dropped" }), 5);
     },
@@ -225,7 +240,32 @@ export function sesMailer(
   };
 }
 
-/** The query ends at `now`, because reminders that are not due yet wait in the same partition. */
+/** Schedules and stores the emails of a list that are new or were dropped, and returns their records. */
+async function storeAnnouncements(
+  table: WorkTable,
+  mails: readonly Mail[],
+  pace: Parameters<typeof scheduleAnnouncements>[2],
+): Promise<MailRecord[]> {
+  const stored = await table.getMany(
+    MailRecord,
+    mails.map(({ id }) => keys.mail(id)),
+  );
+  const states = new Map(stored.map(({ id, state }) => [id, state]));
+  const isNew = ({ id }: Mail) => !states.has(id);
+  const wasDropped = ({ id }: Mail) => states.get(id) === "dropped";
+
+  const scheduled = scheduleAnnouncements(
+    mails.filter((mail) => isNew(mail) || wasDropped(mail)),
+    stored,
+    pace,
+  );
+  return [
+    ...(await storeMails(table, scheduled.filter(isNew), pace.now)),
+    ...(await requeueDroppedMails(table, scheduled.filter(wasDropped), pace.now)),
+  ];
+}
+
+/** The query ends at `now`, because emails that are not due yet wait in the same partition. */
 function listDueRows(table: WorkTable, now: Instant) {
   return table.queryAllLagging(z.unknown(), {
     index: "byDue",

@@ -2,7 +2,8 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { buildOfficerInvitations, buildPledgeInvitations } from "../pledge-invitations.ts";
+import { buildOfficerInvitations } from "../officer-invitations.ts";
+import { buildPledgeInvitations } from "../pledge-invitations.ts";
 
 type InviteDeps = Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "registrySheets">;
 type FinisherDeps = InviteDeps & Pick<Deps, "ownAlliance">;
@@ -30,10 +31,9 @@ export async function inviteToPledge(
   year: CampaignYear,
   { isExtended, ownAlliance }: { readonly isExtended: boolean; readonly ownAlliance: OwnAlliance | undefined },
 ): Promise<number> {
-  const mails = [
-    ...(await buildPledgeInvitations(deps, year, { name: `until-${year.until}`, again: isExtended })),
-    ...(ownAlliance ? await buildOfficerInvitations(deps, year, ownAlliance) : []),
-  ];
-  await deps.mailer.send(...mails);
-  return mails.length;
+  const withLinks = await buildPledgeInvitations(deps, year, { name: `until-${year.until}`, again: isExtended });
+  await deps.mailer.send(...withLinks);
+  if (!ownAlliance) return withLinks.length;
+
+  return withLinks.length + (await deps.mailer.announce(await buildOfficerInvitations(deps, year, ownAlliance)));
 }

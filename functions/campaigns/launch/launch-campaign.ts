@@ -6,6 +6,7 @@ import { IllegalMove, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { loadSlowAnnouncement } from "#functions/registry/organisations/province-officers.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { type CampaignYear, toCampaignYearId } from "#schemas/registry/pledge.ts";
@@ -44,7 +45,7 @@ export function launchCampaign(deps: LaunchDeps, request: AuthorisedRequest): Pr
 
 async function serveLaunchForm(deps: LaunchDeps, request: AuthorisedRequest): Promise<Reply> {
   const context = await loadLaunchContext(deps, request);
-  const { seasons, years, campaigns, today, definition } = context;
+  const { seasons, years, campaigns, today, definition, slowAnnouncement } = context;
   const askedYear = request.query.get("year");
   const openYear = request.method === "GET" ? years.find(({ id }) => id === askedYear) : undefined;
   // Units sign in Vietnamese, whatever the desk's interface language.
@@ -54,22 +55,25 @@ async function serveLaunchForm(deps: LaunchDeps, request: AuthorisedRequest): Pr
     form: definition,
     stored: openYear && toLaunchForm(openYear),
     defaults: openYear ? undefined : defaultLaunchForm({ campaigns, seasons }, pledge, today, askedYear),
-    render: (state) => LaunchCampaignPage({ form: state }),
+    render: (state) => LaunchCampaignPage({ form: state, slowAnnouncement }),
     save: (values, posted) => launch(deps, request, context, values, posted),
   });
 }
 
-async function loadLaunchContext({ registry, clock }: LaunchDeps, { pageContext }: AuthorisedRequest) {
+async function loadLaunchContext(deps: LaunchDeps, { pageContext }: AuthorisedRequest) {
+  const { registry, clock } = deps;
+  const { language, ownAlliance } = pageContext;
   const [seasons, years] = await Promise.all([registry.listSeasons(), registry.listCampaignYears()]);
   const campaigns = await registry.findCampaignsForSeasons([...years, ...seasons]);
   const today = toLocalDate(clock.now());
-  return { seasons, years, campaigns, today, definition: launchForm(pageContext.language, campaigns, today) };
+  const slowAnnouncement = ownAlliance && (await loadSlowAnnouncement(deps, ownAlliance.province));
+  return { seasons, years, campaigns, today, slowAnnouncement, definition: launchForm(language, campaigns, today) };
 }
 
 async function launch(
   deps: LaunchDeps,
   { pageContext, seat, form }: AuthorisedRequest,
-  { years, campaigns, definition }: LaunchContext,
+  { years, campaigns, definition, slowAnnouncement }: LaunchContext,
   values: ValuesOf<typeof launchForm>,
   posted: StateOf<typeof launchForm>,
 ) {
@@ -88,7 +92,8 @@ async function launch(
   const existing = years.find((candidate) => candidate.id === id);
   // Only the posted values tell which year is edited, so a concurrent edit shows only now.
   const compared = existing && definition.parse(form, toLaunchForm(existing));
-  if (compared?.status === 409) return htmlReply(pageContext, LaunchCampaignPage, { form: compared }, 409);
+  if (compared?.status === 409)
+    return htmlReply(pageContext, LaunchCampaignPage, { form: compared, slowAnnouncement }, 409);
 
   if (existing && existing.until > until) return { errors: { until: errors.earlier } };
   const isCorrected = existing !== undefined && existing.pledge !== pledge;

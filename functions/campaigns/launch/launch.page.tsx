@@ -3,7 +3,9 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormField, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import type { SlowAnnouncement } from "#functions/platform/mails/announcements.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { SlowAnnouncementNote } from "#functions/registry/organisations/slow-announcement.page.tsx";
 import { routes } from "#schemas/routes/routes.ts";
 import { ChooseCampaign } from "../choose-campaign.page.tsx";
 import { launchMessages } from "./launch.messages.ts";
@@ -13,10 +15,11 @@ type Props = {
   readonly form: StateOf<typeof launchForm>;
   /** The chosen year, if it has no clusters to invite. */
   readonly yearWithoutClusters?: number | undefined;
+  readonly slowAnnouncement?: SlowAnnouncement | undefined;
 };
 
 /** Renders the form that opens a campaign's registration for a year, with its deadline and pledge text. */
-export function LaunchCampaignPage({ form, yearWithoutClusters }: Props) {
+export function LaunchCampaignPage({ form, yearWithoutClusters, slowAnnouncement }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = launchMessages[language];
@@ -42,6 +45,7 @@ export function LaunchCampaignPage({ form, yearWithoutClusters }: Props) {
         )}
         <FormFields form={form} names={["until", "pledge"]} />
         <p>{pageContext.ownAlliance ? messages.thenInProvince : messages.then}</p>
+        {slowAnnouncement && <SlowAnnouncementNote {...slowAnnouncement} />}
       </ConfirmStep>
     </Layout>
   );

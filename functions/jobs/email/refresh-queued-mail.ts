@@ -1,3 +1,4 @@
+import { refreshOfficerInvitation } from "#functions/campaigns/officer-invitations.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { buildUnitQuestionMails } from "#functions/nominations/questions/ask-unit.ts";
 import { extractRequests } from "#functions/nominations/questions/council-requests.rules.ts";
@@ -15,7 +16,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
-type RefreshDeps = WorkDeps & Pick<Deps, "publicUrl">;
+type RefreshDeps = WorkDeps & Pick<Deps, "ownAlliance" | "publicUrl">;
 
 /**
  * Rechecks a delayed email before sending. Returns it, or undefined if its request has been completed, cancelled or
@@ -27,10 +28,9 @@ export async function refreshQueuedMail(
   queuedAt = deps.clock.now(),
 ): Promise<Mail | undefined> {
   const { kind, link, lastDay } = mail;
-  if (!link) {
-    if (!(await isNoticeOutdated(deps, mail, queuedAt))) return mail;
-    return kind === "season-opened" && lastDay ? refreshAnnouncement(deps, mail, lastDay.seasonId) : undefined;
-  }
+  if (kind === "season-opened" && lastDay) return refreshAnnouncement(deps, mail, lastDay.seasonId);
+  if (mail.campaignYearId !== undefined) return refreshOfficerInvitation(deps, mail);
+  if (!link) return (await isNoticeOutdated(deps, mail, queuedAt)) ? undefined : mail;
   // A member must learn of an opinion in their name, even after the vote.
   if (kind === "opinion-entered") return mail;
   if (kind === "council-asked") return refreshRequestMail(deps, mail, link);

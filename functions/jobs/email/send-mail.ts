@@ -6,7 +6,7 @@ import { ScheduledEvent, SendMailOutput } from "#schemas/runtime/steps.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { refreshQueuedMail } from "./refresh-queued-mail.ts";
 
-const dependencies = [...workDependencies, providers.mailer, providers.publicUrl];
+const dependencies = [...workDependencies, providers.mailer, providers.ownAlliance, providers.publicUrl];
 
 /** A run usually ends before the next begins, so that the two do not compete for SES's rate. */
 const budgetSeconds = 50;

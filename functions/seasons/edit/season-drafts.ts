@@ -57,5 +57,5 @@ export async function announceLastDay(deps: DraftDeps, season: Season, authorId:
     ...newLastDayMail(id, season, to, `${deps.publicUrl}${routes.home()}`),
     lastDay: { seasonId: season.id, closes: season.closes },
   }));
-  await deps.mailer.send(...mails);
+  await deps.mailer.announce(mails);
 }

@@ -19,7 +19,9 @@ type EnvironmentSources = {
   readonly machines: MachineArns;
   readonly publicUrl: string;
   /** In server mode, the site has another address and serves the files too. */
-  readonly serverMode?: { readonly publicUrl: string; readonly mailFrom: string } | undefined;
+  readonly serverMode?:
+    | { readonly publicUrl: string; readonly mailFrom: string; readonly mailDailyLimit: Env["MAIL_DAILY_LIMIT"] }
+    | undefined;
   /** Whether browsers reach the file store at `publicUrl`, so that the site needs one port. */
   readonly servesFiles?: boolean;
   readonly seal: Pick<Env, "SEAL_MODE" | "TSA_URL">;
@@ -76,6 +78,7 @@ const allVariables = ({
   SESSION_MACHINE_ARN: machines.session,
   DECISION_MACHINE_ARN: machines.decision,
   MAIL_FROM: serverMode?.mailFrom ?? localConfig.mailFrom,
+  MAIL_DAILY_LIMIT: serverMode?.mailDailyLimit ?? "0",
   HELP_LINE: helpLine,
   ...operatorSettings,
   OWN_ALLIANCE: ownAlliance,

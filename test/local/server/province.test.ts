@@ -18,7 +18,8 @@ const [lan, minh] = ["lan@lienminh.example", "minh@lienminh.example"];
 const alliance = "Liên minh HTX tỉnh Đắk Lắk";
 const list = `STT;Tên HTX;Địa chỉ;Mã số thuế;Người đại diện;Điện thoại;Email
 1;HTX cà phê Mẫu;xã Ea Tu;6000000001;Y Lụa;0912345678;lua@mau.example
-2;HTX mật ong Mẫu;xã Ea Kar;6000000002;Trần Thị Mai;0905111222;`;
+2;HTX mật ong Mẫu;xã Ea Kar;6000000002;Trần Thị Mai;0905111222;
+3;HTX tiêu Mẫu;xã Ea Ning;6000000003;Lê Văn Tiêu;0905111333;tieu@mau.example`;
 
 it("leads one province from an empty server to a recorded giấy khen", async () => {
   await using inbox = await startSmtpInbox();
@@ -28,6 +29,7 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
     PUBLIC_URL: site,
     SMTP_URL: inbox.url(),
     MAIL_FROM: "thu@suyton.example",
+    MAIL_DAILY_LIMIT: "4",
     PROVINCE: "Lam Dong",
     HELP_LINE: "0263 000 0000",
   };
@@ -94,7 +96,9 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
       ),
     ),
   );
-  const { links } = await postForm(admin, await findTask("Mở đợt xét của tỉnh"), "name", {
+  const seasonForm = await findTask("Mở đợt xét của tỉnh");
+  expect((await admin.open(seasonForm)).text).toContain("Gửi thư cho cả 2 cán bộ mất 2 ngày");
+  const { links } = await postForm(admin, seasonForm, "name", {
     awards: ["COMMENDATION"],
   });
   expect((await admin.open(await findTask("Khối thi đua của năm"))).status).toBe(200);

@@ -31,6 +31,8 @@ it.each([
   ["MAIL_FROM", "", "is missing"],
   ["MAIL_FROM", "A\r\nBcc: b@x.example <a@x.example>", "is malformed"],
   ["TRUSTED_PROXIES", "", "is missing"],
+  ["MAIL_DAILY_LIMIT", "2,000", 'is "2,000": it must be a whole number'],
+  ["MAIL_DAILY_LIMIT", "-1", 'is "-1": it must be a whole number'],
   ["SMTP_URL", "https://suyton:hunter2@mail.example", "is malformed"],
   ["SMTP_URL", "smtp://suyton:hunter2%@mail.example", "is malformed"],
   ["SMTP_URL", "smtp://suyton:hunter2@mail.example?ignoreTLS=true", "is malformed"],
@@ -42,6 +44,15 @@ it.each([
   const read = () => readServerSettings({ ...settings, [name]: value });
   expect(read).toThrow(`${name} ${problem}`);
   expect(read).not.toThrow("hunter2");
+});
+
+it.each([
+  [undefined, "500"],
+  ["", "500"],
+  ["0", "0"],
+  ["2000", "2000"],
+])("reads MAIL_DAILY_LIMIT=%j as %s", (MAIL_DAILY_LIMIT, limit) => {
+  expect(readServerSettings({ ...settings, MAIL_DAILY_LIMIT }).mailDailyLimit).toBe(limit);
 });
 
 it("needs neither HTTPS nor a proxy on loopback, and names a bare sender", () => {

@@ -89,6 +89,20 @@ export async function storeMails(table: WorkTable, mails: readonly Mail[], at: I
   return (await mapInBatches(splitIntoBatches(records, mailsPerTransaction), store)).flat();
 }
 
+/** Queues dropped emails again, and returns the records of those that no other caller queued first. */
+export async function requeueDroppedMails(
+  table: WorkTable,
+  mails: readonly Mail[],
+  at: Instant,
+): Promise<MailRecord[]> {
+  const requeued = await mapInBatches(mails, async (mail) => {
+    const record = buildPendingMailRecord(mail, at);
+    const isSaved = await tryWrite(table.write([{ put: buildMailItem(record), when: { state: "dropped" } }]));
+    return isSaved ? [record] : [];
+  });
+  return requeued.flat();
+}
+
 /**
  * Takes the right to send an email. Returns false if its row is missing, is no longer pending or was claimed since it
  * was read. It is an update, because the caller's copy may hold a secret.

@@ -41,6 +41,7 @@ type HostParts = {
 export type ServerMode = Disposable & {
   readonly publicUrl: string;
   readonly mailFrom: string;
+  readonly mailDailyLimit: string;
   readonly disk: DiskWatch;
   readonly isClockTrusted: () => boolean;
   /** For `/healthz`. */
@@ -95,13 +96,14 @@ export async function prepareServerMode(
     );
   }
 
-  const { publicUrl, mailFrom, helpLine } = settings;
+  const { publicUrl, mailFrom, mailDailyLimit, helpLine } = settings;
   const reportAlarms = createAlarmReporter(smtp, settings);
   const disk = createDiskWatch(dataDir);
   const backups = createBackupWatch(dataDir);
   return {
     publicUrl,
     mailFrom,
+    mailDailyLimit,
     disk,
     isClockTrusted: clockGuard.isTrusted,
     listProblems: (figures) => ({

@@ -1,5 +1,6 @@
 import { isIP } from "node:net";
 import * as z from "zod";
+import { type Env, MailDailyLimit } from "#schemas/runtime/env.ts";
 import { StartFailure } from "../../errors.ts";
 import { readSealSettings } from "../data-folder/seal-folder.ts";
 import { readOwnAlliance } from "../own-alliance.ts";
@@ -23,10 +24,14 @@ export type ServerSettings = {
   readonly publicUrl: string;
   /** `Name <address>`. */
   readonly mailFrom: string;
+  readonly mailDailyLimit: Env["MAIL_DAILY_LIMIT"];
   readonly alarmEmail: string | undefined;
   readonly helpLine: string;
   readonly smtp: SmtpSettings;
 };
+
+/** What a free Gmail account may send in a day. */
+const defaultMailDailyLimit = "500";
 
 /** These services would bypass the SMTP server or the public origin, or need the Invoke path. */
 const refusedEndpoints = [
@@ -56,6 +61,7 @@ export function readServerSettings(env: Variables): ServerSettings {
   return {
     publicUrl: url.origin,
     mailFrom,
+    mailDailyLimit: readMailDailyLimit(env),
     helpLine: readHelpLine(env),
     alarmEmail: readAddress(env, "ALARM_EMAIL"),
     smtp: { ...smtp, clientName: readClientName(url, mailFrom) },
@@ -112,6 +118,14 @@ export function readSender(text: string): string {
   throw new StartFailure(
     `MAIL_FROM is ${text === "" ? "missing" : "malformed"}: set it to the sender, as Name <address>`,
   );
+}
+
+export function readMailDailyLimit(env: Variables): Env["MAIL_DAILY_LIMIT"] {
+  const text = env["MAIL_DAILY_LIMIT"] ?? "";
+  if (text === "") return defaultMailDailyLimit;
+  const { error } = MailDailyLimit.safeParse(text);
+  if (!error) return text;
+  throw new StartFailure(`MAIL_DAILY_LIMIT is "${text}": it ${error.issues[0]?.message ?? ""}`);
 }
 
 export function readAddress(env: Variables, name: string): string | undefined {
