@@ -35,12 +35,12 @@ export function describePrizeTotal(decision: Decision, awardees: readonly Awarde
   return prizes.length === 0 && awardees.length > 0 ? messages.noPrize : messages.amount(sum(prizes));
 }
 
-/** A person's line prints the unit and its address as one text, which a correction replaces whole. */
+/** The line of a person or a team prints the unit and its address as one text, which a correction replaces whole. */
 function splitPlace(
   { nominee, organisationName, renamed, omitsWorkplace }: Awardee,
   { name, place = "" }: PrintedAwardee,
 ) {
-  if (nominee.kind === "collective") return { unit: name, address: place };
+  if (nominee.kind === "collective" && renamed?.workplace === undefined) return { unit: name, address: place };
   const workplace = renamed?.workplace ?? organisationName;
   const startsWithUnit = `${place},`.startsWith(`${workplace},`);
   if (omitsWorkplace && !startsWithUnit) return { unit: workplace, address: place };

@@ -86,10 +86,11 @@ function formatAwardeeLine(
 ): PrintedAwardee {
   const isPerson = nominee.kind === "individual";
   const { name = nominee.name, position = nominee.position, workplace = organisationName } = renamed ?? {};
-  const unitName = isPerson ? workplace : name;
+  const hasWorkplace = isPerson || renamed?.workplace !== undefined;
+  const unitName = hasWorkplace ? workplace : name;
   const location = formatLocation({ unitName, address, province }, locality);
 
-  const printsWorkplace = isPerson && !omitsWorkplace;
+  const printsWorkplace = hasWorkplace && !omitsWorkplace;
   const parts = [...(printsWorkplace ? [workplace] : []), ...(location === undefined ? [] : [location])];
   return {
     name,

@@ -6,23 +6,53 @@ import {
   namesUnit,
   replaceFormerNames,
 } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
+import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 
-type Unit = Pick<Organisation, "calledBefore" | "id" | "name">;
+type Unit = Pick<Organisation, "id"> & WordedUnit;
 
-/** Gives a draft its units' registered names, once in each line. */
+/** Gives a draft its printed wording, with each unit's registered name once in a line. */
 export function withUnitNames(decision: Decision, units: readonly Unit[]): Decision {
   if (decision.state !== "waiting" || decision.amends) return decision;
   const byId = new Map(units.map((unit) => [unit.id, unit]));
+  const word = decision.usesWordingRules ? wordAwardee : renameAwardee;
   const awardees = decision.awardees.map((awardee) => {
     const unit = byId.get(awardee.nominee.organisationId);
-    const renamed = unit && findRenamedParts(awardee, unit);
-    const { position = awardee.nominee.position ?? "", workplace = awardee.organisationName } = renamed ?? {};
-    const omitsWorkplace = awardee.nominee.kind === "individual" && namesUnit(position, workplace);
-    const current = unit ? withoutOutdatedSpelling(awardee, unit) : awardee;
-    return { ...current, ...(renamed && { renamed }), ...(omitsWorkplace && { omitsWorkplace }) };
+    return word(unit ? withoutOutdatedSpelling(awardee, unit) : awardee, unit);
   });
   return { ...decision, awardees };
+}
+
+/** Records where the wording rules depart from what was typed. */
+export function wordAwardee(awardee: Awardee, registered: WordedUnit | undefined): Awardee {
+  const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, ...typed } = awardee;
+  const { nominee, organisationName, province, merit } = typed;
+  const unit = registered ?? { kind: "unit", name: organisationName, province };
+  const { name, position, workplace } = wordNominee(nominee, unit);
+  const printedMerit = merit && wordMerit(merit, unit);
+
+  const isPerson = nominee.kind === "individual";
+  const hasNewWorkplace = isPerson ? unit.name !== organisationName : workplace !== undefined;
+  const renamed = {
+    ...(name !== nominee.name && { name }),
+    ...(position !== undefined && position !== nominee.position && { position }),
+    ...(hasNewWorkplace && { workplace: unit.name }),
+    ...(printedMerit !== merit && { merit: printedMerit }),
+  };
+  return {
+    ...typed,
+    ...(Object.keys(renamed).length > 0 && { renamed }),
+    ...(isPerson && workplace === undefined && { omitsWorkplace: true }),
+  };
+}
+
+/** A draft from before data format 17 keeps its wording, and only follows its units' names. */
+function renameAwardee(awardee: Awardee, unit: Unit | undefined): Awardee {
+  const renamed = unit && findRenamedParts(awardee, unit);
+  const { position = awardee.nominee.position ?? "", workplace = awardee.organisationName } = renamed ?? {};
+  const omitsWorkplace = awardee.nominee.kind === "individual" && namesUnit(position, workplace);
+  return { ...awardee, ...(renamed && { renamed }), ...(omitsWorkplace && { omitsWorkplace }) };
 }
 
 /** A typo in a unit's former name no longer matters. A registered name that cannot be printed keeps its respelling. */

@@ -28,6 +28,7 @@ export async function startDecision(
     decisions.save({
       ...draft,
       awardees: draft.awardees.toSorted(compareAwardees),
+      usesWordingRules: true,
       year: season.year,
       state: "waiting",
       resumed: false,

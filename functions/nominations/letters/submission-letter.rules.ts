@@ -8,7 +8,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
-import { nameNominee, nameWorkplace } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { formatUnitAddress } from "#schemas/rules/wording/unit-address.rules.ts";
 import { toLocalDate, formatOfficialDateTime } from "#schemas/values/dates.ts";
 import { standardLegalBases, stateLegalBases } from "./bases.rules.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
@@ -23,7 +24,7 @@ export type PrintedConfirmation = DocumentConfirmation & {
 export type SubmissionDocumentInput = {
   readonly nomination: Nomination;
   readonly season: Pick<Season, "kind" | "name" | "year">;
-  readonly owner: Pick<Organisation, "calledBefore" | "id" | "joining" | "kind" | "name">;
+  readonly owner: Pick<Organisation, "id" | "joining"> & WordedUnit;
   /** Name of the appraising alliance. */
   readonly alliance: string;
   /** The letter cites the regulations in force on this day. */
@@ -72,7 +73,7 @@ export function buildSubmissionLetter(facts: SubmissionDocumentInput): LetterDoc
     address: letterMessages.address(to),
     bases: (goesToCommittee(nomination) ? stateLegalBases : standardLegalBases)(day, facts.register),
     parts: [
-      { paragraphs: [messages.opening(owner.name, to, grant, nameNominee(nominee, owner).name)] },
+      { paragraphs: [messages.opening(owner.name, to, grant, wordNominee(nominee, owner).name)] },
       { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
       { heading: messages.merits, paragraphs: meritLines(nomination) },
       { heading: messages.earlier, paragraphs: toLetterParagraphs(nomination.earlierAwards) },
@@ -104,13 +105,15 @@ function meritLines({ achievements, report }: Nomination): string[] {
     : [...toLetterParagraphs(mainAchievements), messages.more];
 }
 
-/** Formats the nominee's name, position, unit and province as one line. */
+/** Formats the nominee's name, position, unit and address as one line. */
 export function formatNomineeLine({
-  nomination: { nominee, province },
+  nomination: { allianceId, nominee, province },
   owner,
-}: Pick<SubmissionDocumentInput, "nomination" | "owner">): string {
-  const { name, position } = nameNominee(nominee, owner);
-  return [name, position, nameWorkplace({ name, position }, owner), province].filter(Boolean).join(", ");
+  alliance,
+}: Pick<SubmissionDocumentInput, "alliance" | "nomination" | "owner">): string {
+  const { name, position, workplace } = wordNominee(nominee, owner);
+  const address = formatUnitAddress(owner, { id: allianceId, name: alliance, province });
+  return [name, position, workplace, address].filter(Boolean).join(", ");
 }
 
 /** Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty. */

@@ -1,6 +1,7 @@
 import { provincialDecisionCode } from "#schemas/catalogue/documents/letter-templates.ts";
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
+import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { lowerFirst, upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import { stateLegalBases } from "../../letters/bases.rules.ts";
@@ -28,7 +29,8 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   readonly decision: DecisionDocument;
   readonly certificates: PrintedCertificates;
 } {
-  const { alliance, season, nominations, number, date, register, statute, sharedMerit } = facts;
+  const { alliance, season, nominations, number, date, register, statute } = facts;
+  const sharedMerit = facts.sharedMerit && wordMerit(facts.sharedMerit);
   const issuer = formatIssuerName(alliance.name);
   const decidedBy = `Chủ tịch ${issuer}`;
   const shared = {

@@ -2,7 +2,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
-import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
@@ -226,7 +226,8 @@ function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
 function buildEntries({ kind, listed }: DrawInput, organisations: readonly Organisation[]): SubmissionEntry[] {
   return listed.map(({ id, dossierVersion, nominee, award }) => {
     const unit = organisations.find((one) => one.id === nominee.organisationId);
-    const { name, organisationId, namesake } = nameNominee(nominee, unit);
+    const { organisationId, namesake } = nominee;
+    const { name } = wordNominee(nominee, unit);
     const entry = { name, ...(id !== undefined && { nominationId: id, dossierVersion }) };
     if (!kind) return entry;
     return {

@@ -7,13 +7,15 @@ import type { LegalRegister } from "#schemas/law/legal-register.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
-import { nameNominee, nameWorkplace, replaceFormerNames } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
+import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { formatUnitAddress } from "#schemas/rules/wording/unit-address.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
 import { compareNominees, compareUnitNames } from "#schemas/values/name-order.ts";
-import { completeAddress, formatLocality, namesLocality } from "#schemas/values/province-name.ts";
+import { formatLocality } from "#schemas/values/province-name.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
 import { formatSubmissionCitation, standardLegalBases, stateLegalBases } from "../../letters/bases.rules.ts";
 import { addressHolder } from "../../letters/certificate.rules.ts";
@@ -47,7 +49,7 @@ export type SubmissionFacts = Pick<
   readonly season: Pick<Season, "kind" | "year">;
   readonly nominations: readonly Listed[];
   /** The nominees' units. */
-  readonly organisations: readonly Pick<Organisation, "calledBefore" | "id" | "name" | "place">[];
+  readonly organisations: readonly (Pick<Organisation, "id"> & WordedUnit)[];
   /** The alliance's earlier submissions of the season, which this one supplements. */
   readonly earlier: readonly SubmissionCitation[];
   /** Defaults to the catalogue. */
@@ -185,25 +187,17 @@ function withRanking(merit: string, { ranking }: Listed): string {
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
 export function buildRow({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) {
   const unit = organisations.find(({ id }) => id === nominee.organisationId);
-  const { name, position } = nameNominee(nominee, unit);
-  const parts = [position, nameWorkplace({ name, position }, unit), formatAddress(unit, alliance)];
+  const { name, position, workplace } = wordNominee(nominee, unit);
+  const parts = [position, workplace, formatUnitAddress(unit, alliance)];
   return {
     // Only a certificate infers a form of address.
     name: nominee.salutation ? addressHolder(name, nominee) : name,
     bareName: name,
     unit: parts.filter(Boolean).join(", "),
     merit:
-      (merit && replaceFormerNames(merit, unit)) ??
+      (merit && wordMerit(merit, unit)) ??
       normaliseMerit(
         isForSeveralYears(award) ? getAward(award).merits : formatMerits({ award, year: season.year }, season.kind),
       ),
   };
-}
-
-function formatAddress(unit: SubmissionFacts["organisations"][number] | undefined, alliance: Alliance) {
-  // The national Alliance proposes units of every province.
-  if (alliance.id === nationalAllianceId) return unit?.place ?? alliance.province;
-  if (unit?.name === alliance.name) return undefined;
-  const locality = formatLocality(alliance);
-  return unit && namesLocality(unit.name, locality) ? unit.place : completeAddress(unit?.place, locality);
 }
