@@ -106,6 +106,6 @@ const formActions = (seen: typeof deps) => ({
 });
 
 // A hand-over makes the most: it reads the links of each holder of the seat without lag, at two
-// requests each.
+// requests each, and all the successor's tasks for her first daily email.
 it("form submissions make the same number of database requests regardless of data volume", () =>
-  expectFewReads(deps, meter, formActions(deps), { requests: 35 }));
+  expectFewReads(deps, meter, formActions(deps), { requests: 36 }));
