@@ -70,11 +70,13 @@ export function seasonObstacles(
   day: LocalDate,
 ): readonly NominationObstacle[] {
   const until = campaign?.until;
+  // A campaign that ended with its season is no second obstacle, or a finished draft would count as unfinished.
+  const campaignDay = day > lastDay ? lastDay : day;
   return [
     ...(season.removed ? [{ kind: "award-not-offered" } as const] : []),
     ...(day < season.opens ? [{ kind: "season-not-open", opens: season.opens } as const] : []),
     ...(day > lastDay ? [{ kind: "season-closed", closes: season.closes } as const] : []),
-    ...(season.allianceId !== undefined || (campaign !== undefined && isInForce(campaign, day))
+    ...(season.allianceId !== undefined || (campaign !== undefined && isInForce(campaign, campaignDay))
       ? []
       : [{ kind: "campaign-not-in-force", ...(until !== undefined && { until }) } as const]),
   ];

@@ -33,6 +33,12 @@ describe("the eligibility of a proposal", () => {
       [{ kind: "campaign-not-in-force", until: "2020-12-31" }],
     ],
     [
+      "the day after its campaign ended with the season",
+      { ...proposal, campaign: { from: "2022-01-01", until: "2022-12-15" } },
+      "2022-12-16",
+      [{ kind: "season-closed", closes: "2022-12-15" }],
+    ],
+    [
       "under an unknown campaign",
       { ...proposal, campaign: undefined },
       "2022-10-01",
