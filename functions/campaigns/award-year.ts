@@ -2,6 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 
 /** A province that runs its own seasons. The pledges are its own only on a system that serves it alone. */
 export type ProvinceOffice = { readonly allianceId: string; readonly isServedAlone: boolean };
@@ -28,6 +29,22 @@ export async function suggestAwardYear(
     hasPrepared({ registry }, thisYear, province),
   ]);
   return hasPreparedThisYear && !hasPreparedLastYear ? thisYear : thisYear - 1;
+}
+
+/** Clusters and blocs vote after their season has closed, often in the next year. */
+const daysOfVotingAfterClosing = 120;
+
+/** Finds the latest season that has yet to close, or whose votes may still run. */
+export function findRecentSeason(newestFirst: readonly Season[], today: LocalDate): Season | undefined {
+  const earliestClosing = toLocalDate(addSeconds(endOfDay(today), -daysOfVotingAfterClosing * 86_400));
+  return newestFirst.find(({ closes }) => closes >= earliestClosing);
+}
+
+/** Returns the year whose clusters are at work: that of an open or recently closed annual season, if there is one. */
+export async function findVotingYear({ registry }: Pick<Deps, "registry">, today: LocalDate): Promise<number> {
+  const begun = (await registry.listSeasons()).filter(({ kind, opens }) => kind === "annual" && opens <= today);
+  const season = findCurrentAnnualSeason(begun, today) ?? findRecentSeason(begun, today);
+  return season?.year ?? suggestAwardYear({ registry }, today);
 }
 
 /** Finds the latest one that takes dossiers today, or else the next to open. */

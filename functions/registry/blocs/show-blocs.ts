@@ -1,5 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { suggestAwardYear, type ProvinceOffice } from "#functions/campaigns/award-year.ts";
+import { findRecentSeason, suggestAwardYear, type ProvinceOffice } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -10,7 +10,7 @@ import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
 import { belongsToCluster, findOrganiserSeat } from "#functions/votes/session/session-body.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { findReviewedAlliance, parseBlocYear } from "./bloc-alliance.ts";
 import { type SeasonProgress, describeProgress, listUnplacedNominees } from "./bloc-progress.rules.ts";
 import { hasBlocVote } from "./bloc.rules.ts";
@@ -18,9 +18,6 @@ import { type BlocRow, BlocsPage } from "./blocs.page.tsx";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
 type ShowDeps = DepsFrom<typeof dependencies>;
-
-/** Blocs vote after their season has closed, often in the next year. */
-const daysShownAfterClosing = 120;
 
 /** Shows a province's blocs and their progress: all to its reviewer, and their own to officers. */
 export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: SignedInRequest): Promise<Reply> {
@@ -68,11 +65,9 @@ export async function showBlocs(deps: ShowDeps, { pageContext, viewer, query }: 
 /** Unless the query names a year, that of a season that is open or closed recently is shown. */
 async function loadShownSeason({ clock, registry }: ShowDeps, province: ProvinceOffice, query: URLSearchParams) {
   const all = (await registry.listSeasons(province.allianceId)).filter(hasBlocVote);
-  const recent = all.find(
-    ({ closes }) => closes >= toLocalDate(addSeconds(clock.now(), -daysShownAfterClosing * 86_400)),
-  );
-
   const today = toLocalDate(clock.now());
+  const recent = findRecentSeason(all, today);
+
   const thisYear = yearOf(today);
   const year = query.has("year")
     ? parseBlocYear(query.get("year") ?? "")

@@ -1,5 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
+import { findVotingYear, suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -59,7 +59,7 @@ const sections: Readonly<Record<string, ShowSection>> = {
   },
   clusters: async ({ registry }, { pageContext, query }, day) => {
     const seasons = await registry.listSeasons();
-    const year = readYear(query) ?? (await suggestAwardYear({ registry }, day));
+    const year = readYear(query) ?? (await findVotingYear({ registry }, day));
     const [clusters, previousClusters, alliances] = await Promise.all([
       registry.listClusters(year),
       registry.listClusters(year - 1),

@@ -9,10 +9,10 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
 import type { Organisation, RoleName, Season } from "#schemas/registry/registry.ts";
 import { getRegisterProvince } from "#schemas/rules/award-standing.rules.ts";
-import { toLocalDate, addSeconds } from "#schemas/values/dates.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { listWork } from "../kinds.rules.ts";
 import { findOwnAlliance } from "../registry/vacancies.rules.ts";
-import { type PersonLists, queryUnsubmitted } from "./query-lists.ts";
+import type { PersonLists } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Loads the newcomers and earlier awards that wait for a confirmation. */
@@ -173,20 +173,10 @@ export async function loadInheritedSubmissionWork(deps: WorkDeps, viewer: Viewer
   return (await Promise.all(perAlliance)).flat();
 }
 
-/** How long after a merger the successor may still have dossiers that its predecessors appraised. */
-const inheritedDays = 365;
-
-/** Loads the dossiers that lack a province's submission, where its latest answers may miss some. */
+/** Loads the dossiers that lack a province's submission. */
 export async function loadUnsubmittedWork(deps: WorkDeps, { appraised }: PersonLists): Promise<ListedWork[]> {
   const now = deps.clock.now();
-  const mergedAfter = toLocalDate(addSeconds(now, -inheritedDays * 86_400));
-  const queryInherited = async (allianceId: string) => {
-    const alliance = await deps.registry.findOrganisation(allianceId);
-    const isHeir = alliance && alliance.predecessors.length > 0 && alliance.from > mergedAfter;
-    return isHeir ? queryUnsubmitted(deps, allianceId) : { items: [], hasMore: false };
-  };
-  const perAlliance = appraised.map(async ({ allianceId, unsubmitted }) => {
-    const { items, hasMore } = unsubmitted ?? (await queryInherited(allianceId));
+  const perAlliance = appraised.map(async ({ unsubmitted: { items, hasMore } }) => {
     const found = await deps.nominations.findMany(items);
     return markCut(
       found.flatMap((nomination) => listWork("dossier", { nomination }, now)),

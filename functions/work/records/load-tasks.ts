@@ -126,7 +126,7 @@ async function buildRows(
 ): Promise<TaskRow[]> {
   const rows = groupTasks(await dropFutileCalls(deps, tasks), now);
 
-  const unsubmitted = new Map(lists.appraised.map((one) => [one.allianceId, one.unsubmitted?.total ?? 0]));
+  const unsubmitted = new Map(lists.appraised.map((one) => [one.allianceId, one.unsubmitted.total ?? 0]));
   const known = { counts: lists.counts, seats, loaded: listQueued(lists), unsubmitted };
   const rowsWithTotals = rows.map((row) => withTotal(row, known));
   return addContacts(deps, rowsWithTotals);

@@ -1,10 +1,11 @@
-import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
+import { findVotingYear } from "#functions/campaigns/award-year.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { RoleName, Seat } from "#schemas/registry/registry.ts";
 import { toOpenCount, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
@@ -61,7 +62,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     await Promise.all([
       taskSources.listLinksSentTo(person.email, clock.now()),
       has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
-      has("administrator") ? suggestAwardYear(deps, today).then((year) => registry.listClusters(year)) : [],
+      has("administrator") ? queryVotingClusters(deps, today) : [],
       Promise.all(selectSeats(seats, "officer").map((seat) => queryUnit(deps, seat))),
       Promise.all(selectSeats(seats, "reviewer", "desk").map((seat) => nominations.listQueueEnds(seat))),
       queryQueues(deps, seats),
@@ -108,6 +109,12 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
     earlierAwards: fitEarlierAwards(approvals.earlierAwards, seats, held),
     ...alerts,
   };
+}
+
+/** Without a national season, no task asks for the clusters' seats. */
+async function queryVotingClusters({ registry }: WorkDeps, today: LocalDate) {
+  if ((await registry.listSeasons()).length === 0) return [];
+  return registry.listClusters(await findVotingYear({ registry }, today));
 }
 
 function selectSeats(seats: Viewer["seats"], ...roles: readonly RoleName[]) {
@@ -225,23 +232,17 @@ function isGroupWorkOf({ role }: Seat, { awaited, mark, role: holderRole }: Open
   return awaited === "council-vote" || awaited === "decision" || isPassedOnVote;
 }
 
-/**
- * A province's latest answers show which dossiers lack its submission. The exact list costs another request, so it is
- * read only if the answers are cut.
- */
+/** A province's own answers omit the dossiers that the desk or a merged alliance appraised, so both lists are read. */
 async function queryAppraisals(deps: WorkDeps, allianceId: string) {
-  const { items, hasMore } = await firstOf(maxRows.appraised, (limit) =>
-    deps.taskSources.listAppraisedIds(allianceId, limit),
-  );
-  return {
-    allianceId,
-    ids: hasMore ? items.slice(0, maxRows.sent) : items,
-    unsubmitted: hasMore ? await queryUnsubmitted(deps, allianceId) : undefined,
-  };
+  const [{ items, hasMore }, unsubmitted] = await Promise.all([
+    firstOf(maxRows.appraised, (limit) => deps.taskSources.listAppraisedIds(allianceId, limit)),
+    queryUnsubmitted(deps, allianceId),
+  ]);
+  return { allianceId, ids: hasMore ? items.slice(0, maxRows.sent) : items, unsubmitted };
 }
 
 /** `total` leaves out the dispatches, which are a stage and so have counters. */
-export async function queryUnsubmitted({ taskSources }: WorkDeps, allianceId: string) {
+async function queryUnsubmitted({ taskSources }: WorkDeps, allianceId: string) {
   const list = await firstOf(maxRows.unsubmitted, (limit) => taskSources.listUnsubmittedIds(allianceId, limit));
   const total = list.hasMore ? await taskSources.countUnsubmitted(allianceId, maxRows.countedUnsubmitted) : undefined;
   return { ...list, total };
