@@ -20,13 +20,17 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { standInPath, signingSeat } from "#schemas/work/obligation.ts";
 
-/** The parties from whom the sweep takes over a submitted nomination. */
-type SilentParty = Extract<WaitParty, "bloc-leader" | "chairman" | "cluster-leader" | "desk" | "reviewer">;
+/** The parties from whom the sweep takes over a submitted nomination. An unreplaced reviewer keeps her review. */
+type SilentParty =
+  | Extract<WaitParty, "bloc-leader" | "chairman" | "cluster-leader" | "desk" | "reviewer">
+  | "unreplaced-reviewer";
 
 const formatDay = (due: Instant): string => formatShortDate(toLocalDate(due));
 
 const nominatorTexts: Readonly<Record<SilentParty, (due: string) => string>> = {
   reviewer: (due) => `Nơi thẩm định chưa trả lời sau hạn ${due}, nên hồ sơ đã được chuyển cho Ban Tổ chức cán bộ.`,
+  "unreplaced-reviewer": (due) =>
+    `Hồ sơ vẫn ở nơi thẩm định và chưa được trả lời sau hạn ${due}, nên quản trị viên đã được đề nghị giải quyết.`,
   "cluster-leader": (due) =>
     `Cụm trưởng chưa mở phiên bỏ phiếu sau hạn ${due}, nên Ban Tổ chức cán bộ được giao mở phiên thay.`,
   "bloc-leader": (due) =>
@@ -37,11 +41,17 @@ const nominatorTexts: Readonly<Record<SilentParty, (due: string) => string>> = {
 
 const nominatorSummaries: Readonly<Record<SilentParty, string>> = {
   reviewer: "Hồ sơ chậm, đã chuyển cho Ban Tổ chức cán bộ thẩm định.",
+  "unreplaced-reviewer": "Hồ sơ chậm, vẫn ở nơi thẩm định. Đã đề nghị quản trị viên giải quyết.",
   "cluster-leader": "Hồ sơ chậm, đã giao Ban Tổ chức cán bộ mở phiên bỏ phiếu.",
   "bloc-leader": "Hồ sơ chậm, đã giao Liên minh HTX tỉnh tổ chức bình xét.",
   desk: "Hồ sơ chậm, đã chuyển cho quản trị viên.",
   chairman: "Hồ sơ chậm, quyết định chưa được ký. Đã đề nghị cử người ký thay.",
 };
+
+function describeOutcome(party: SilentParty): string {
+  if (party === "chairman") return "quyết định chưa được ký";
+  return party === "unreplaced-reviewer" ? "đã báo quản trị viên" : "đã chuyển người khác xử lý";
+}
 
 /** A people list shares one id, so that its nominator gets one email. */
 export type PassOnNotice = {
@@ -64,7 +74,7 @@ export const passedOnMail = (context: NominationMailContext, { id, party, due }:
       context,
       "escalated",
       id,
-      `Hồ sơ chậm, ${party === "chairman" ? "quyết định chưa được ký" : "đã chuyển người khác xử lý"}: ${context.nomination.nominee.name}`,
+      `Hồ sơ chậm, ${describeOutcome(party)}: ${context.nomination.nominee.name}`,
       [
         paragraph(`${nominatorTexts[party](formatDay(due))} Ông/bà không cần làm gì thêm.`),
         factsBlock(context),

@@ -33,8 +33,8 @@ const reason = "Quá hạn mà chưa trả lời";
 
 /**
  * Passes a nomination on when its holder has stayed silent through the reminders, and notifies the nominator. A review
- * moves to the desk; a cluster vote may then be opened by the desk; everything else goes to the administrators. Never
- * answers a stage. Idempotent.
+ * moves to the desk if that has enough people; a cluster vote may then be opened by the desk; everything else goes to
+ * the administrators. Never answers a stage. Idempotent.
  */
 export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void> {
   const now = deps.clock.now();
@@ -56,7 +56,8 @@ export async function passOnIfSilent(deps: PassOnDeps, work: Work): Promise<void
   // A vote is one task, however many nominations wait for it.
   const taskId = stage.kind === "vote" ? buildVoteTaskId(nomination, now) : id;
   // The desk learns of its new task from its digest, and a signature has its own notice.
-  const mails = await buildPassOnNotices(deps, change.after, { id, party: silent, due }, silent === "desk" && taskId);
+  const asksAdministrators = silent === "desk" || silent === "unreplaced-reviewer";
+  const mails = await buildPassOnNotices(deps, change.after, { id, party: silent, due }, asksAdministrators && taskId);
 
   await saveEdit(deps, {
     ...change,
@@ -92,12 +93,13 @@ async function preparePassOn(
   return moved ?? markPassedOn(nomination, stage, "administrator", at);
 }
 
-/** Chooses whom the notice names as silent. Apart from these four parties, it names the desk. */
+/** Chooses whom the notice names as silent. Apart from these parties, it names the desk. */
 function nameSilentParty(party: AwaitedParty, passedOn: Nomination): PassOnNotice["party"] {
   if (party === "chairman" || party === "bloc-leader") return party;
 
   const isWithDesk = passedOn.wait?.passedOn?.to !== "administrator";
-  return isWithDesk && (party === "reviewer" || party === "cluster-leader") ? party : "desk";
+  if (party === "reviewer") return isWithDesk ? party : "unreplaced-reviewer";
+  return isWithDesk && party === "cluster-leader" ? party : "desk";
 }
 
 function buildVoteTaskId({ clusterId, seasonId }: Nomination, now: Instant): string {
@@ -121,7 +123,7 @@ export const buildPassOnNotices = async (
       )),
 ];
 
-/** Undefined if nobody on the desk may judge the nomination. */
+/** Undefined if too few on the desk may judge the nomination. */
 async function moveReviewToDesk(
   deps: PassOnDeps,
   nomination: Nomination,
@@ -132,12 +134,18 @@ async function moveReviewToDesk(
     deps.registry.listSeatHolders(deskSeat, toLocalDate(at)),
     loadRecusalCheck(deps, nomination, stage.stage),
   ]);
-  if (holders.every(({ person }) => isRecused(person))) return undefined;
+  const judgeIds = new Set(holders.filter(({ person }) => !isRecused(person)).map(({ person }) => person.id));
+  if (judgeIds.size < countJudgesNeeded(nomination)) return undefined;
 
   const next = applyReassignment(nomination, stage, deskSeat, { actor, at, reason }, "passed-on");
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, deskSeat);
   const mails = await buildMovedReviewNotices(deps, stage, next);
   return { after: next.after, events: [next.event], stage: { ...next.stage, recused }, mails };
+}
+
+/** Nobody appraises a dossier twice, so the desk needs a second person if its own appraisal is still to come. */
+function countJudgesNeeded({ route, current }: Nomination): number {
+  return route.slice(current + 1).some(({ name }) => name === "appraisal") ? 2 : 1;
 }
 
 /** The bloc's leader can still open the vote. */

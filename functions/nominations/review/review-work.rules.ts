@@ -13,7 +13,7 @@ export function reviewWork({ nomination, stage }: DossierRecord, now: Instant): 
       // The nomination may come from an index that has yet to see a reassignment.
       ...aboutStage({ nomination: { ...nomination, holder: stage.holder } }, now),
       kind: "review",
-      // A silent province's review is reassigned, which makes the desk responsible.
+      // If a silent province's review is reassigned, the desk becomes responsible instead of taking it over.
       takesOver: staysInProvince ? undefined : [administratorTakesOver(nomination)],
       mayAct: ({ person }) => !stage.recused?.includes(person.id),
     },

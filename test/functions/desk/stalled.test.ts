@@ -22,6 +22,7 @@ import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
+import { secondDeskOfficer } from "#test/support/second-desk-officer.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 
@@ -53,6 +54,7 @@ describe("the sweep records why a nomination is stalled", () => {
   });
 
   it("records lateness that has passed to the administrators, who are then asked to take it up", async () => {
+    await deps.importRegistryFile(secondDeskOfficer);
     await deps.nominate(2, { route: [{ name: "appraisal", secondsToAnswer: 1 }] });
     await sweepAt("2022-11-21T03:00:00.000Z");
     await sweepAt("2022-11-21T04:00:00.000Z");
@@ -133,6 +135,7 @@ it("keeps a nomination on the overdue list when its workflow extends the deadlin
 
 describe("a decision that has not been drafted", () => {
   it("is assigned to the desk until drafted, and then gives the chairman the full period", async () => {
+    await deps.importRegistryFile(secondDeskOfficer);
     await deps.nominate(3, { route: [{ name: "decision", secondsToAnswer: 1 }] });
     await sweepAt("2022-10-26T03:00:00.000Z");
     const row = (page: string) => String(parse(page).querySelector(".named tbody"));

@@ -27,6 +27,7 @@ import { parsePage } from "#test/support/page-reader.ts";
 import { admin, lan, mai, paperOffice } from "#test/support/paper-office.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
+import { secondDeskOfficer } from "#test/support/second-desk-officer.ts";
 
 let office: Awaited<ReturnType<typeof paperOffice>>;
 beforeEach(async () => {
@@ -190,6 +191,7 @@ describe("a review that moves", () => {
   });
 
   it("tells silent reviewers that the desk has it", async () => {
+    await office.deps.importRegistryFile(secondDeskOfficer);
     await office.deps.nominate(2);
     office.deps.setNow(nominationDeadline(await office.deps.nomination(2), office.deps.clock.now())!.passesOn!.at);
     await sweepDeadlines(office.deps);

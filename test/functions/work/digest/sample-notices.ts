@@ -112,8 +112,10 @@ export function buildSampleNotices(number = 1, name = `HTX Số ${number}`, reas
     "draft missed": draftMissedMail(context, missed),
     "draft abandoned": abandonedDraftMail(context, missed),
     "season missed": seasonMissedMail(context, missed),
-    ...each("silent", ["reviewer", "cluster-leader", "bloc-leader", "desk", "chairman"], (party) =>
-      passedOnMail(context, { id, party, due }),
+    ...each(
+      "silent",
+      ["reviewer", "unreplaced-reviewer", "cluster-leader", "bloc-leader", "desk", "chairman"],
+      (party) => passedOnMail(context, { id, party, due }),
     ),
     "take over": takeOverMail(context, { id, party: "desk", due }),
     "appoint signer": appointSignerMail(decision, to, publicUrl),
