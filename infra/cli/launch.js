@@ -7,12 +7,14 @@
  * The name of an installed package, such as `vitest`, stands for that package's command.
  */
 
-import { statSync, writeFileSync } from "node:fs";
+import { rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { stopWhenOrphaned } from "../signals.js";
+import { listSkippedBinaries } from "../skipped-binaries.js";
 import { findTool } from "./find-tool.js";
 import { runNpmWithProgress } from "./npm.js";
+import { provideNode } from "./provide-binaries.js";
 import { reportFailure } from "./report-failure.js";
 import { runNode } from "./run-node.js";
 
@@ -30,6 +32,22 @@ async function installDependencies() {
   }
 }
 
+/** A failure is not fatal, because `npm start` and most other commands need none of these binaries. */
+async function installSkippedBinaries() {
+  const skipped = listSkippedBinaries(root);
+  if (skipped.length === 0) return;
+  const node = await provideNode(root);
+  process.stderr.write("Installing the tools' binaries, which npm skips on an older Node …\n");
+
+  // npm would take a half-unpacked package for an installed one.
+  for (const folder of skipped) rmSync(join(root, folder), { recursive: true, force: true });
+  await runNpmWithProgress(["install", "--no-save", "--ignore-scripts", "--include=dev"], root, node);
+
+  // npm also succeeds if it cannot download an optional package.
+  if (listSkippedBinaries(root).length === 0) return;
+  process.stderr.write("Some binaries are still missing, so tests and builds may fail. The next start tries again.\n");
+}
+
 /**
  * `npm start` begins with `exec`: otherwise npm's SIGTERM ends only the shell, and npm exits before
  * the host has closed its data. cmd.exe has no `exec`, so `prestart` provides one.
@@ -43,6 +61,7 @@ try {
   // npm forwards signals to a shell between it and this process; dash exits without passing them on.
   stopWhenOrphaned();
   await installDependencies();
+  await installSkippedBinaries();
   provideExec();
   // Keeps compiled code and stripped types between runs.
   process.env["NODE_COMPILE_CACHE"] ??= join(root, "node_modules/.cache/node");

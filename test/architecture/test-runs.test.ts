@@ -48,7 +48,7 @@ it("finds no tag that fails to name its file's run", () => {
 
 it.each([
   [".ci/run", ["npm test", "npm run test:premerge"]],
-  [".ci/long", ["npm run test:long", "npm run test:minio"]],
+  [".ci/long", ["npm test", "npm run test:long", "npm run test:minio"]],
 ])("%s calls %j and no other tests", (script, calls) => {
   expect(read(script).match(/npm (?:test|run test:\w+)/gu)).toEqual(calls);
 });

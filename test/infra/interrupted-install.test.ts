@@ -2,14 +2,14 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, it, onTestFinished } from "vitest";
-import { codeRoot } from "#infra/installation.ts";
 import { errorCodeOf } from "#infra/local/errors.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
+import { copyLauncher } from "./copy-launcher.ts";
 
 /** Copies the launcher into a folder without dependencies, beside an `npm` that never finishes. */
 function createCheckout(): string {
@@ -17,8 +17,7 @@ function createCheckout(): string {
   onTestFinished(() => {
     rmSync(checkout, { recursive: true });
   });
-  for (const path of ["package.json", "infra/cli", "infra/signals.js", "infra/platform-packages.js"])
-    cpSync(join(codeRoot, path), join(checkout, path), { recursive: true });
+  copyLauncher(checkout);
   writeFileSync(join(checkout, "package-lock.json"), "{}");
 
   const npm = `#!/bin/sh\nexec "${process.execPath}" "${join(import.meta.dirname, "unending-npm.js")}" "$@"\n`;
@@ -40,9 +39,11 @@ async function startInstall(checkout: string) {
     if (isRunning(-pid)) process.kill(-pid, "SIGKILL");
   });
 
+  let announcement = "";
   for await (const line of createInterface(launcher.stderr)) {
     const npmPid = /^unpacking in process (\d+)$/u.exec(line)?.[1];
-    if (npmPid !== undefined) return { pid, npmPid: Number(npmPid), exitCode };
+    if (npmPid !== undefined) return { pid, npmPid: Number(npmPid), exitCode, announcement };
+    announcement = line;
   }
   throw new Error("The launcher ended without installing");
 }
@@ -68,9 +69,16 @@ it.each([
   expect([await exitCode, isRunning(npmPid)]).toEqual([code, false]);
 });
 
-it.each(["dependencies", "database"])("installs the %s again after Ctrl-C", async (missing) => {
+it.each(["dependencies", "tools' binaries", "database"])("installs the %s again after Ctrl-C", async (missing) => {
   const checkout = createCheckout();
-  if (missing === "database") {
+  if (missing === "tools' binaries") {
+    const binary = { optional: true, engines: {}, os: [process.platform], cpu: [process.arch] };
+    writeFileSync(
+      join(checkout, "package-lock.json"),
+      JSON.stringify({ packages: { "node_modules/dependency": binary } }),
+    );
+  }
+  if (missing !== "dependencies") {
     mkdirSync(join(checkout, "node_modules"));
     writeFileSync(join(checkout, "node_modules/.package-lock.json"), "{}");
   }
@@ -81,4 +89,5 @@ it.each(["dependencies", "database"])("installs the %s again after Ctrl-C", asyn
   const second = await startInstall(checkout);
 
   expect([isRunning(first.npmPid), isRunning(second.npmPid)]).toEqual([false, true]);
+  expect(second.announcement).toBe(first.announcement);
 });

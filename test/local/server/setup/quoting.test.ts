@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
+import { text as readText } from "node:stream/consumers";
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { codeRoot } from "#infra/installation.ts";
@@ -67,5 +68,5 @@ it("shows an answer, but not a password", async () => {
   input.write("s3cret \r");
   expect(await password).toBe("s3cret ");
 
-  expect(String(output.read())).toMatch(/suyton.*Password\n> \n$/su);
+  expect(await readText(output.end())).toMatch(/suyton.*Password\n> \n$/su);
 });
