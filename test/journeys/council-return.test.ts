@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { DeployedTrial } from "#infra/aws/trial/deployed-trial.ts";
 import { type Host, startHost } from "#infra/local/host/host.ts";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
@@ -8,6 +7,7 @@ import { demoNominationId } from "#infra/scenarios/demo/steps/nominate.ts";
 import { playTrial } from "#infra/scenarios/trial/play-trial.ts";
 import { planTrial } from "#infra/scenarios/trial/trial-registry.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
+import { connectToLocalTrial } from "./local-trial.ts";
 import { indexLagEnv } from "./season-host.ts";
 
 const plan = planTrial("123456", new Date(demoStartMs).toISOString());
@@ -21,13 +21,7 @@ beforeAll(async () => {
   host = await startHost({ dataDir: folder.path, port: 0, clockStart: demoStartMs, env: indexLagEnv });
   cleanup.defer(host.close);
   await loadBaseRegistry(host);
-  const trial: DeployedTrial = {
-    url: host.url,
-    findLogGroup: () => undefined,
-    listBounced: () => Promise.resolve([]),
-    invoke: (name, input) => host.invoke(name, input),
-    readMails: (limit, address = "") => fetchEmailsTo(host.url, address, { limit }),
-  };
+  const trial = connectToLocalTrial(host);
   await playTrial({ trial, plan, step: (_name, _functions, run) => run() });
   await host.settled();
 });

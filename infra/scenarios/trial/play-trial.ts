@@ -1,5 +1,7 @@
 import { createHash } from "node:crypto";
+import * as z from "zod";
 import type { DeployedTrial } from "#infra/aws/trial/deployed-trial.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { simulatorDomain } from "#schemas/runtime/trial.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { waitForPublishedDecision } from "../demo/collect-output.ts";
@@ -43,8 +45,13 @@ const scanWait = { intervalMs: 2_000, timeoutMs: 15 * 60_000 };
 const firstScanWait = { ...scanWait, timeoutMs: 2 * 60_000 };
 const workflowStartMs = 60_000;
 
+const NominationState = z.object({ state: z.string() });
+
 /** Carries one flag nomination from its draft, through a return by the council, to `/verify`, and returns the decision. */
-export async function playTrial(run: TrialRun): Promise<{ id: string; path: string; pdf: Uint8Array }> {
+export async function playTrial(
+  run: TrialRun,
+  { closingMs }: { readonly closingMs?: number } = {},
+): Promise<{ id: string; path: string; pdf: Uint8Array }> {
   await prepareSeason(run);
   const id = await submitDossier(run);
   await passProvince(run, id);
@@ -53,6 +60,10 @@ export async function playTrial(run: TrialRun): Promise<{ id: string; path: stri
   await run.step("Council votes", voting, () => vote(run, council, trialCouncil));
 
   const path = await issueDecision(run);
+  // The decision is published even if the nomination's workflow fails in its last state, and the sweep would hide that.
+  await run.step("Close the dossier", ["PublishDecision", "CloseNomination"], () =>
+    waitUntilClosed(run, id, closingMs),
+  );
   const pdf = await run.step("Check it at /verify", ["VerifyDecisions"], () => verify(run, path));
   return { id, path, pdf };
 }
@@ -143,6 +154,16 @@ async function issueDecision({ trial, plan, step }: TrialRun): Promise<string> {
     waitForPublishedDecision(trial.url, desk.email, seasonId),
   );
   return path;
+}
+
+async function waitUntilClosed({ trial, plan }: TrialRun, id: string, timeoutMs?: number): Promise<void> {
+  const officer = await signedInBrowser(trial.url, plan.officer.email);
+  const check = async () => {
+    const { status, html } = await officer.open(`${routes.api()}/nominations/${id}`);
+    if (status !== 200) throw new Error(`Reading ${id} returned ${status}: ${html}`);
+    return NominationState.parse(JSON.parse(html)).state === "closed" || undefined;
+  };
+  await pollUntil(`${id} to be closed`, check, pollIntervalMs, timeoutMs);
 }
 
 async function replaceMinutes({ trial: { url }, plan: { officer } }: TrialRun, id: string): Promise<void> {
