@@ -114,9 +114,11 @@ describe("a deployment", () => {
       "aws sesv2 delete-email-identity --email-identity suyton.example",
       "cannot use GuardDuty",
       "Lambda allows only 10 concurrent executions",
+      "Ask for production access after the first deployment has verified your domain",
       "aws sesv2 put-account-details --production-access-enabled",
     ])
       expect(said).toContain(part);
+    expect(said).not.toContain("--use-case-description");
   });
 
   it("goes on if it may not probe GuardDuty", async () => {

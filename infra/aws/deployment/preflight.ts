@@ -200,9 +200,10 @@ async function checkSesProductionAccess(): Promise<PreflightIssue[]> {
     if (ProductionAccessEnabled === true && SendingEnabled !== false) return [];
     return [
       {
-        description: "SES is in the sandbox and sends only to verified addresses; production access takes about a day.",
+        description:
+          "SES is in the sandbox and sends only to verified addresses. Ask for production access after the first deployment has verified your domain.",
         command:
-          'aws sesv2 put-account-details --production-access-enabled --mail-type TRANSACTIONAL --contact-language EN --website-url https://… --use-case-description "Mails to officers, reviewers and voters of an award procedure, each about their own case"',
+          "aws sesv2 put-account-details --production-access-enabled --mail-type TRANSACTIONAL --contact-language EN --website-url https://…",
         isBlocking: false,
       },
     ];
