@@ -52,6 +52,14 @@ describe("the suggested year", () => {
     expect(await suggestAwardYear(deps, "2027-02-01", province)).toBe(2026);
   });
 
+  it("ignores an ad-hoc season, which may run for years", async () => {
+    await deps.importRegistryFile(sampleRegistry);
+    const adHoc = sampleRegistry.seasons.find(({ kind }) => kind === "ad-hoc")!;
+    await deps.importRegistryFile({ ...RegistryFile.parse({}), seasons: [{ ...adHoc, closes: "2027-12-31" }] });
+
+    expect(await suggestAwardYear(deps, today)).toBe(2027);
+  });
+
   it("is the new year for an office that began with its pledges", async () => {
     await registration(fillServedForm(await registration()));
 

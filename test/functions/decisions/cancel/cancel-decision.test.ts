@@ -3,6 +3,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
+import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { claimNomination } from "#functions/decisions/draft/claim-nomination.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
@@ -56,6 +57,19 @@ describe("cancelling a decision", () => {
     const late = { decisionId: id, taskToken: "later" };
     expect(await requestSignature(deps, late)).toEqual({ parked: false });
     expect(deps.resumed.at(-1)).toEqual({ token: "later", result: { outcome: "cancelled" } });
+  });
+
+  it("gives the desk time for a new draft, also on the stage that the workflow times", async () => {
+    const { id, nomination } = await createWaitingDecision();
+    await claimNomination(deps, nomination, { id, actor: byDesk.by });
+    const cancelledAt = "2022-12-15T03:00:00.000Z";
+    deps.setNow(cancelledAt);
+
+    await cancelUnsignedDecision(deps, id, { ...byDesk, at: cancelledAt });
+    await finishCancellation(deps, id);
+    const due = (await deps.nominations.find(nomination.id))!.due!;
+    expect(due > cancelledAt).toBe(true);
+    expect(await deps.nominations.findStage(nomination.id, 1)).toMatchObject({ due });
   });
 
   it("keeps the decision in the desk's season list, with the reason and a link", async () => {

@@ -119,6 +119,17 @@ it.each(acts)("applies a lost act (%s) to a draft that regains its number", asyn
   expect(new Set(congratulated)).toEqual(new Set(act === "revoke" ? ids.slice(1) : ids));
 });
 
+it("notes a restored revocation on the awardee's next dossier", async () => {
+  await issue(original.id);
+  const next = await deps.nominate({ nominee: original.awardees[0]!.nominee });
+  const loseDisk = deps.keep();
+  const revocation = await issue(await draftAmendment("revoke"));
+  loseDisk();
+
+  await handBack(revocation);
+  expect((await deps.nominations.find(next.id))?.noted).toContainEqual(expect.objectContaining({ kind: "revocation" }));
+});
+
 it("gives no new number to a draft of which only the revocation came back", async () => {
   await issue(original.id);
   const revocation = await issue(await draftAmendment("revoke"));

@@ -35,8 +35,16 @@ it("says which award's decision needs a signer, because several may be late toge
   expect(unwrap(digestOf([notices["appoint signer"], other]))).toContain("Cần cử người ký thay Cờ thi đua");
 });
 
-it("does not reveal a tie to a nominee's unit before the result is announced", () => {
-  expect(unwrap(digestOf([notices["tie passed on"], other]))).not.toContain("ngang nhau");
+it.each([
+  ["alone", []],
+  ["as a row", [other]],
+])("does not reveal a tie to a nominee's unit before the result is announced, %s", (_, others) => {
+  const { subject, text, html } = digestOf([notices["tie passed on"], ...others]);
+  for (const body of [text, html]) {
+    const words = `${subject} ${unwrap({ text: body })}`;
+    expect(words).toContain("cần thêm một quyết định");
+    expect(words).not.toMatch(/ngang nhau|bằng nhau|bằng phiếu/u);
+  }
 });
 
 it("shows a missed deadline behind ten delays that need nothing of the reader", () => {
