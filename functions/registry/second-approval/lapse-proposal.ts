@@ -1,14 +1,12 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
-import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { markRenewed, proposalLapsedMail, proposalResultMail } from "./proposal.mails.ts";
-import { buildApprovalMails, proposalLogFacts } from "./propose-change.ts";
+import { buildApprovalMails, computeExpiry, proposalLogFacts } from "./propose-change.ts";
 
 type LapseDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "seatChanges">;
 
@@ -52,7 +50,7 @@ async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person
   const proposal: Proposal = {
     ...lapsed,
     renewal: withHeads.length > before.length ? "heads" : "council",
-    expires: dueAfterWorkingDays(at, seatRules.workingDaysToAgree),
+    expires: computeExpiry({ standsIn: lapsed.standsIn }, at),
   };
 
   const approvers = await findSecondApprovers(deps, proposal);

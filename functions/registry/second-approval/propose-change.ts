@@ -169,20 +169,26 @@ function listIdParts(input: ProposalInput): (string | undefined)[] {
 
 /**
  * A stand-in must be approved by their last day, a regulation by its effective date, and a merger's cancellation before
- * the merger takes effect. If that day has already passed, the usual period applies.
+ * the merger takes effect. If one of the latter two days has already passed, the usual period applies.
  */
-function computeExpiry({ standsIn, regulates, merges }: ProposalInput, at: Instant): Instant {
+export function computeExpiry(
+  { standsIn, regulates, merges }: Pick<ProposalInput, "merges" | "regulates" | "standsIn">,
+  at: Instant,
+): Instant {
   const usualExpiry = dueAfterWorkingDays(at, seatRules.workingDaysToAgree);
   const deadlineDay = standsIn?.until ?? regulates?.from ?? (merges?.undone && dayBefore(merges.heir.from));
   const deadline = deadlineDay && endOfDay(deadlineDay);
+  if (deadline === undefined || usualExpiry <= deadline) return usualExpiry;
 
-  const comesSooner = deadline !== undefined && at <= deadline && deadline < usualExpiry;
-  return comesSooner ? deadline : usualExpiry;
+  return standsIn || at <= deadline ? deadline : usualExpiry;
 }
 
 /** The only approver of a change to a deciding seat may be its holder, who may be gone for good. */
-const isRenewable = (proposal: Proposal): boolean =>
-  isDecidingRole(proposal.seat.role) && !proposal.standsIn && traitsOf(proposal).changesHolders;
+function isRenewable(proposal: Proposal): boolean {
+  const { seat, standsIn, expires } = proposal;
+  const hasDaysLeft = !standsIn || expires < endOfDay(standsIn.until);
+  return isDecidingRole(seat.role) && traitsOf(proposal).changesHolders && hasDaysLeft;
+}
 
 /** Builds one email per possible second approver, each with its own link. */
 export async function buildApprovalMails(

@@ -3,8 +3,9 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { showHome } from "#functions/home/show-home.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
 import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
+import { addSeconds, endOfDay } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -112,6 +113,48 @@ describe("the hand-over of a chairman who never answers", () => {
     await forms.answer("chu-tich", "agreed");
     expect((await withdraw("admin", id)).status).toBe(409);
     expect((await deps.seatChanges.find(id))?.answer?.given).toBe("agreed");
+  });
+});
+
+describe("the stand-in of a chairman who never answers", () => {
+  async function propose(until: string) {
+    const seat = "chairman@lien-minh-htx-viet-nam";
+    const form = new URLSearchParams({ ...newcomer, seat, phone: "", from: "2022-10-10", until });
+    await nameStandIn(deps, aSignedInRequest(await forms.viewer("admin"), { method: "POST", form }));
+  }
+  const promisesRenewal = () =>
+    deps.mails.find(({ kind }) => kind === "seat-proposed")?.html.includes("hỏi thêm người");
+
+  it("is proposed again to more people, who can then approve her", async () => {
+    await propose("2022-11-30");
+    expect(promisesRenewal()).toBe(true);
+    expect(await lapse()).toEqual(["chu-tich", "council-1", ...members]);
+
+    await forms.answer("council-3", "agreed");
+    expect(await forms.holders("chairman")).toHaveLength(2);
+    expect(await forms.seatLogDifferences()).toEqual([]);
+  });
+
+  it("can be approved only until her last day", async () => {
+    await propose("2022-10-19");
+    await lapse();
+    expect((await findPending()).expires).toBe(endOfDay("2022-10-19"));
+  });
+
+  it("is not proposed again if her days end first, and nobody is told that she will be", async () => {
+    await propose("2022-10-12");
+    expect(promisesRenewal()).toBe(false);
+    expect(await lapse()).toEqual([]);
+    expect(newsFor("admin")).toMatchObject([{ text: expect.stringContaining("xin gửi đề nghị mới") }]);
+  });
+
+  it("is not proposed again if her days ended during an outage of the sweep", async () => {
+    await propose("2022-10-19");
+    const asked = forms.approversAsked();
+    deps.setNow("2022-10-20T03:00:00.000Z");
+    await sweepDeadlines(deps);
+    expect(forms.approversAsked()).toEqual(asked);
+    expect(newsFor("admin")).toMatchObject([{ text: expect.stringContaining("xin gửi đề nghị mới") }]);
   });
 });
 
