@@ -4,7 +4,6 @@ import { withCount } from "#schemas/values/plural.ts";
 
 export const taskMessages = defineMessages({
   vi: {
-    idle: "Có việc mới, ông/bà sẽ nhận thư và thấy việc đó ở đây.",
     due: "Hạn",
     dueToday: "Hạn là hôm nay",
     missed: "Đã hết hạn",
@@ -73,7 +72,6 @@ export const taskMessages = defineMessages({
     board: "Xem mọi hồ sơ đang xét",
   },
   en: {
-    idle: "When there is something to do, you will get an email and find it here.",
     due: "Due",
     dueToday: "Due today",
     missed: "Was due",

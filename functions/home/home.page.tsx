@@ -63,11 +63,7 @@ export function TasksPage(props: Props) {
     <Layout title={title} width="board">
       {props.notice}
       {said !== undefined && <Notice kind={said === "sent" ? "done" : "warning"} title={messages.said[said]} />}
-      {isFirst ? (
-        panel
-      ) : (
-        <PageHead title={title} caption={props.caption} lead={rows.length === 0 ? messages.idle : undefined} />
-      )}
+      {isFirst ? panel : <PageHead title={title} caption={props.caption} />}
       {standsInUntil !== undefined && <p>{messages.standIn(formatLongDate(standsInUntil, language))}</p>}
       {props.featured}
       {rows.length > 0 && (

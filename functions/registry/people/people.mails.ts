@@ -21,7 +21,7 @@ const messages = {
       officer: "Việc đầu tiên: đăng nhập và lập hồ sơ đề nghị khen thưởng cho đơn vị.",
       reviewer:
         "Việc đầu tiên: đăng nhập và xem việc đang chờ. Nếu danh bạ còn thiếu, xin thêm hợp tác xã của tỉnh và cán bộ lập hồ sơ của từng nơi. Khi có hồ sơ cần thẩm định, ông/bà nhận thư có đường dẫn.",
-      other: "Lúc này chưa cần làm gì. Khi có việc, ông/bà nhận thư có đường dẫn.",
+      other: "Khi có việc, ông/bà nhận thư có đường dẫn.",
     },
   },
   corrected: {
