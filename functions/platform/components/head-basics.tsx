@@ -5,6 +5,8 @@ export const HeadBasics = ({ title }: { readonly title: string }) => (
   <>
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
+    {/* Without it, Chrome on a phone ignores the text size that its owner has set. */}
+    <meta name="text-scale" content="scale" />
     <meta name="color-scheme" content="light dark" />
     <meta name="robots" content="noindex" />
     <title>{title}</title>
