@@ -5,7 +5,7 @@ const vi = {
   languageName: "Tiếng Việt",
   locale: "vi-VN",
   trial: "Chỉ có trên máy chạy thử, không thuộc hệ thống thật.",
-  links: { mail: "Hộp thư", people: "Đổi người", clock: "Đồng hồ" },
+  links: { mail: "Hộp thư", people: "Đổi người", clock: "Đồng hồ", tour: "Về trang tham quan" },
   index: {
     title: "Máy chạy thử",
     tour: ["Tham quan", "Theo một đề nghị đến quyết định có dấu"],
@@ -94,7 +94,7 @@ const en: typeof vi = {
   languageName: "English",
   locale: "en-GB",
   trial: "A tool of the local host, not part of the real system.",
-  links: { mail: "Mailbox", people: "Switch person", clock: "Clock" },
+  links: { mail: "Mailbox", people: "Switch person", clock: "Clock", tour: "Back to the tour" },
   index: {
     title: "Local host",
     tour: ["Guided tour", "Follow one nomination to its sealed decision"],

@@ -2,8 +2,10 @@ import { assetPaths } from "#functions/platform/assets/paths.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { localMessages } from "./local-pages.messages.ts";
 
-/** A page's language, and the address to which its language switch returns. */
-export type Locale = { readonly language: Language; readonly path: string };
+export const tourPath = "/_local/tour";
+
+/** A page's language, the address to which its language switch returns, and whether it links to the guided tour. */
+export type Locale = { readonly language: Language; readonly path: string; readonly hasTour?: boolean };
 
 type PlainPageProps = {
   /** Without it the page is in Vietnamese and has no trial banner, so a real server can show it. */
@@ -39,7 +41,7 @@ ${locale && markup`<link rel="icon" href="${assetPaths.icon}">`}
 </head>
 <body>
 <header>${locale ? renderToolBar(locale) : markup`<strong class="brand">Suy Tôn</strong>`}</header>
-<main>${locale && markup`<p><small>${localMessages[locale.language].trial}</small></p>`}${body}</main>
+<main>${locale && renderTrialNote(locale)}${body}</main>
 </body>
 </html>
 `.html;
@@ -50,6 +52,12 @@ export const brand: Markup = {
 
 const renderToolBar = ({ language, path }: Locale) =>
   markup`${brand}${renderToolLinks(language)}${renderLanguageSwitch(language, path)}`;
+
+/** The tour's link stands here, because a phone's header has no room for another. */
+function renderTrialNote({ language, hasTour = false }: Locale): Markup {
+  const { trial, links } = localMessages[language];
+  return markup`<p><small>${trial}</small> ${hasTour && markup`<a href="${tourPath}">${links.tour}</a>`}</p>`;
+}
 
 export function renderToolLinks(language: Language): Markup {
   const { mail, people, clock } = localMessages[language].links;

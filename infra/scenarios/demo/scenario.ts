@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { errorCodeOf } from "#infra/local/errors.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import { closeBrowsers } from "./browser.ts";
 
 /** A completed step of a demo scenario: its virtual time, description and real duration. */
@@ -50,7 +51,10 @@ const ClockResponse = z.object({ now: z.string() });
 
 /** Advances the virtual clock to a Vietnam time such as `2022-10-16T16:20`. Never moves it back. */
 export async function advanceClockTo(baseUrl: string, vietnamTime: string): Promise<void> {
-  const to = new Date(`${vietnamTime}:00+07:00`).toISOString();
+  await advanceClockToInstant(baseUrl, new Date(`${vietnamTime}:00+07:00`).toISOString());
+}
+
+export async function advanceClockToInstant(baseUrl: string, to: Instant): Promise<void> {
   const { now } = ClockResponse.parse(await (await fetch(`${baseUrl}/_local/clock`)).json());
   if (now >= to) return;
   const response = await moveClock(baseUrl, { to });

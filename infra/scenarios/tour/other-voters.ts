@@ -1,11 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { parse } from "node-html-parser";
-import { markup } from "#infra/local/emulators/plain-page.ts";
+import { markup, tourPath } from "#infra/local/emulators/plain-page.ts";
 import type { Host } from "#infra/local/host/host-types.ts";
 import { findLinkPath } from "../demo/mailbox.ts";
 import { castFilledBallot } from "../demo/steps/vote.ts";
 import { pathOf, readPageLanguage } from "./product-pages.ts";
-import { tourPath } from "./tour-run.ts";
 import { tourMessages } from "./tour.messages.ts";
 
 /** The paragraph of a receipt or a session's page that names the open round, and the member who reads it. */

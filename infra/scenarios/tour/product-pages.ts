@@ -42,6 +42,18 @@ export function finishesStep(
   }
 }
 
+/** Returns the reason with which a cast ballot returns the run's dossier, or undefined for any other answer. */
+export function readReturnReason(body: Buffer, { nominationId }: TourRun): string | undefined {
+  const form = new URLSearchParams(body.toString());
+  return form.get(`choice-${nominationId}`) === "return" ? (form.get(`reason-${nominationId}`) ?? "") : undefined;
+}
+
+/** Whether a request signs some decision, which need not be the run's. */
+export function isSignature(request: IncomingMessage, body: Buffer): boolean {
+  const isSigningPost = request.method === "POST" && pathOf(request).startsWith("/sign/");
+  return isSigningPost && new URLSearchParams(body.toString()).get("action") === "sign";
+}
+
 /** Adds the tour's bar to a product page, and selects the sample answer on the run's own forms. */
 export function addTourToPage(
   request: IncomingMessage,
@@ -49,17 +61,25 @@ export function addTourToPage(
   run: TourRun | undefined,
   step: StepName | undefined,
   addOffer: (request: IncomingMessage, html: string) => string,
+  winnerMailPath?: string,
 ): Reply {
   if (reply.headers["content-type"]?.startsWith("text/html") !== true) return reply;
+
   const isGzipped = reply.headers["content-encoding"] === "gzip";
   const page = addOffer(request, (isGzipped ? gunzipSync(reply.body) : reply.body).toString());
   const html = run && step === "submit" ? addDraftHint(request, page, run) : page;
   const radio =
     request.method === "GET" && run?.mode === "on" ? findSampleAnswer(pathOf(request), html, run) : undefined;
+
   const locale = { language: readPageLanguage(html), path: request.url ?? "/" };
   const isOwnTurn = radio !== undefined && html.includes(radio);
-  const stepPage = { showsOwnDossier: isOwnTurn || isOwnDraft(request, run, step), hasTicked: isOwnTurn };
+  const stepPage = {
+    showsOwnDossier: isOwnTurn || isOwnDraft(request, run, step),
+    hasTicked: isOwnTurn,
+    winnerMailPath,
+  };
   const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step, stepPage);
+
   const isSubmitting = isOwnDraft(request, run, step) && pathOf(request).endsWith("/submit");
   const body = (radio === undefined ? html : html.replace(radio, `${radio} checked`))
     .replace("<body>", isOwnTurn || isSubmitting ? '<body class="tour-turn">' : "<body>")

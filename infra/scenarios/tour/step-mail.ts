@@ -39,13 +39,16 @@ export async function findStepMail(
     if (kind === "review") return true;
     if (kind === "ballot") return mailId.includes(tourSessionId(run, step, nomination.since));
     // Only its page tells whom a decision lists. That of a draft which was sent back lists nobody.
-    if (at < nomination.since) return false;
-    const { links } = await createBrowser(baseUrl).open(link);
-    return links.some(({ href }) => href.endsWith(`/nominations/${run.nominationId}`));
+    return at >= nomination.since && listsOwnNomination(baseUrl, link, run);
   };
   for (const received of mails) {
     const mail = { ...received, link: kind && findLinkPath(received, kind) };
     if (await isAbout(mail)) return mail;
   }
   return undefined;
+}
+
+export async function listsOwnNomination(baseUrl: string, signingPath: string, run: TourRun): Promise<boolean> {
+  const { links } = await createBrowser(baseUrl).open(signingPath);
+  return links.some(({ href }) => href.endsWith(`/nominations/${run.nominationId}`));
 }

@@ -1,3 +1,4 @@
+import { tourPath } from "#infra/local/emulators/plain-page.ts";
 import type { Host } from "#infra/local/host/host-types.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "../demo/browser.ts";
@@ -12,8 +13,9 @@ import { castByLink, castByMail, closeSession, openSession } from "../demo/steps
 import { actors, type Progress, readProgress, type StepName, waitForNextStep } from "./progress.ts";
 import { findStepMail, tourSessionId } from "./step-mail.ts";
 import { completeTourDossier, correctTourDossier, draftTourDossier, sampleSlot } from "./tour-dossier.ts";
-import { tourAward, tourNomineeId, tourPath, type TourRun } from "./tour-run.ts";
+import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
 import { closeTourSeason, findTourYear } from "./tour-season.ts";
+import { notifyWinner } from "./winner-mail.ts";
 
 /* Everything here goes through the product's own pages and emailed links, as other people would. */
 
@@ -147,8 +149,11 @@ export async function playStep(host: Host, run: TourRun, progress: Progress): Pr
   await finishStep(host, run, progress);
 }
 
-/** After the visitor's answer: the other members vote, and the next step is made ready. */
-export async function finishStep(host: Host, run: TourRun, progress: Progress) {
+/**
+ * After the visitor's answer: the other members vote, and the next step is made ready. They follow a return, because one
+ * ballot alone returns nothing. Otherwise they agree.
+ */
+export async function finishStep(host: Host, run: TourRun, progress: Progress, returnReason?: string): Promise<void> {
   const { step, nomination } = progress;
   if (step === undefined) return;
   await assertNotWithOffice(host, progress);
@@ -158,10 +163,12 @@ export async function finishStep(host: Host, run: TourRun, progress: Progress) {
     const { opener, voters } = votes[step];
     const id = tourSessionId(run, step, nomination.since);
     const others = voters.filter((voter) => voter !== actors[step]);
-    await Promise.all(others.map((voter) => castByMail(host.url, voter, id, () => "agree")));
+    const choice = returnReason === undefined ? "agree" : { returnReason };
+    await Promise.all(others.map((voter) => castByMail(host.url, voter, id, () => choice)));
     await closeSession(host.url, opener, id);
   }
 
   const next = await waitForNextStep(host.url, run, step);
-  if (next.step !== "submit") await prepareStep(host, run, next);
+  if (next.step === undefined) await notifyWinner(host, next);
+  else if (next.step !== "submit") await prepareStep(host, run, next);
 }

@@ -6,6 +6,7 @@ import {
   type Locale,
   renderLanguageSwitch,
   renderToolLinks,
+  tourPath,
 } from "#infra/local/emulators/plain-page.ts";
 import { executionPath, executionsPath } from "#infra/local/host/gateway/executions/execution-list-page.ts";
 import { machineName } from "#infra/local/host/local-config.ts";
@@ -14,7 +15,7 @@ import { listDemoUsers } from "../demo/people.ts";
 import type { UnfinishedDemo } from "../demo/scenarios.ts";
 import { actors, type Progress, type StepName, stepNames } from "./progress.ts";
 import type { StepMail } from "./step-mail.ts";
-import { preparationPath, tourPath, type TourRun } from "./tour-run.ts";
+import { preparationPath, type TourRun } from "./tour-run.ts";
 import { englishSummaries, tourMessages } from "./tour.messages.ts";
 
 /* The markup uses the classes of the product's stylesheet, and a few of tour-style.ts. */
@@ -28,6 +29,7 @@ type Props = {
   readonly run: TourRun | undefined;
   readonly progress: Progress;
   readonly mail: StepMail | undefined;
+  readonly winnerMailPath: string | undefined;
   readonly failure?: string | undefined;
 };
 
@@ -45,6 +47,7 @@ const renderHead = (language: Language, title: string) => markup`<!doctype html>
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="text-scale" content="scale">
 <meta name="color-scheme" content="light dark">
 <title>${title} – Suy Tôn</title>
 <link rel="icon" href="${assetPaths.icon}"><link rel="stylesheet" href="${assetPaths.stylesheet}">${tourStyleLink}`;
@@ -88,7 +91,7 @@ export function renderPreparation(language: Language, scenes: Scenes | undefined
   return markup`${renderHead(language, title)}
 ${scenes && markup`<meta http-equiv="refresh" content="2; url=${preparationPath}">`}
 </head>
-<body class="preparation">${scenes ? markup`<label><strong>${title}: ${progress(done, scenes.length)}</strong> ${lead}<progress value="${done}" max="${scenes.length}"></progress></label>` : markup`<strong>✓ ${ready}</strong>`}</body>
+<body class="tour-preparation">${scenes ? markup`<label><strong>${title}: ${progress(done, scenes.length)}</strong> ${lead}<progress value="${done}" max="${scenes.length}"></progress></label>` : markup`<strong>✓ ${ready}</strong>`}</body>
 </html>`.html;
 }
 
@@ -149,11 +152,12 @@ const findExecutionPath = ({ run, progress: { nomination } }: Props): string =>
 
 function renderEnding(props: Props): Markup {
   const { issued, ended, restart, ownExecution } = tourMessages[props.language];
+  const { winnerMailPath } = props;
   const decision = props.progress.nomination?.decision;
   const execution = markup`<p><a href="${findExecutionPath(props)}">${ownExecution}</a></p>`;
   if (!decision)
     return markup`<div class="ending"><h2>${ended.title}</h2><p>${ended.lead}</p>${execution}${renderAction("restart", restart, "button primary")}</div>`;
-  return markup`<div class="ending"><h2>${issued.title(decision.number)}</h2><p>${issued.lead}</p>${execution}
+  return markup`<div class="ending"><h2>${issued.title(decision.number)}</h2><p>${issued.lead}</p>${winnerMailPath !== undefined && markup`<p><a href="${winnerMailPath}">${issued.winnerMail}</a></p>`}${execution}
 <div class="acts"><a class="button primary" href="${decision.path}/decision.pdf" download>${issued.download}</a>${renderAction("award", issued.certificate, "button secondary")}<a href="${decision.path}">${issued.verify}</a>${renderAction("restart", restart, "plain")}</div></div>`;
 }
 
@@ -167,7 +171,11 @@ export function renderDraftHint(language: Language, run: TourRun, next: "upload"
   return markup`<p class="tour-hint">${before} <a ${target}>${link}</a>${after}</p>`;
 }
 
-type StepPage = { readonly showsOwnDossier: boolean; readonly hasTicked: boolean };
+type StepPage = {
+  readonly showsOwnDossier: boolean;
+  readonly hasTicked: boolean;
+  readonly winnerMailPath: string | undefined;
+};
 
 /** The slim bar above every product page of the demonstration. `run` is undefined outside the tour. */
 export function renderTourBar(
@@ -187,7 +195,7 @@ export function renderTourBar(
 ${renderToolLinks(language)}
 ${step && renderAction("play", messages.play, "plain", step)}${run && renderAction("leave", messages.leave, "plain")}</div>
 ${renderLanguageSwitch(language, path)}<a href="#tools">${messages.otherActions}</a>
-</div>${step && renderStepNote(language, step, page)}</aside>`;
+</div>${step && renderStepNote(language, step, page)}${page.winnerMailPath !== undefined && markup`<div class="bar"><a href="${page.winnerMailPath}">${messages.issued.winnerMail} ›</a></div>`}</aside>`;
 }
 
 function renderStepNote(language: Language, step: StepName, { showsOwnDossier, hasTicked }: StepPage): Markup {

@@ -1,9 +1,9 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
+import { tourPath } from "#infra/local/emulators/plain-page.ts";
 import { readCookie } from "#infra/local/host/gateway/request-language.ts";
 import { demoNominationId } from "../demo/steps/nominate.ts";
 
-export const tourPath = "/_local/tour";
 export const preparationPath = `${tourPath}/preparation`;
 export const tourNomineeId = "htx-van-tai-dien-hong";
 export const tourAward = "FLAG_VCA";

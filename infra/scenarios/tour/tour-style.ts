@@ -6,9 +6,9 @@ export const tourStyle = `
 .tour { position: relative; overflow: hidden; }
 .tour > .notice { margin-block: var(--pad) 0; }
 .tour > iframe { display: block; inline-size: 100%; block-size: 7rem; margin-block-end: 0.5rem; border: 0; }
-html:has(.preparation), .preparation { display: block; min-block-size: 0; background: none; }
-.preparation { font-size: var(--text-sm); }
-.preparation progress { display: block; }
+html:has(.tour-preparation), .tour-preparation { display: block; min-block-size: 0; background: none; }
+.tour-preparation { font-size: var(--text-sm); }
+.tour-preparation progress { display: block; }
 .turn, .ending { margin: var(--pad) calc(var(--pad) * -1) 0; border-block-start: 1px solid var(--line); }
 .card > .turn { display: grid; grid-template-columns: minmax(0, 1fr); margin-block-end: calc(var(--pad) * -1); }
 .turn > div { padding: var(--pad); }

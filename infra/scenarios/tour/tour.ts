@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { parse } from "node-html-parser";
+import { tourPath } from "#infra/local/emulators/plain-page.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { readLimitedBody } from "#infra/local/host/gateway/limited-body.ts";
 import { problemReply } from "#infra/local/host/gateway/problem.ts";
@@ -10,15 +11,17 @@ import { closeBrowsers, signedInBrowser } from "../demo/browser.ts";
 import { demoUsers } from "../demo/demo-users.ts";
 import { advanceClockTo } from "../demo/scenario.ts";
 import type { UnfinishedDemo } from "../demo/scenarios.ts";
+import { isWaitingForOffice } from "../demo/steps/sign.ts";
 import { createOtherVoters } from "./other-voters.ts";
-import { addTourToPage, finishesStep } from "./product-pages.ts";
+import { addTourToPage, finishesStep, isSignature, pathOf, readReturnReason } from "./product-pages.ts";
 import { actors, type Progress, readProgress } from "./progress.ts";
-import { findStepMail } from "./step-mail.ts";
+import { findStepMail, listsOwnNomination } from "./step-mail.ts";
 import { finishStep, isVote, playStep, prepareStep } from "./steps.ts";
 import { readSamplePaper } from "./tour-dossier.ts";
 import { renderPreparation, renderTourPage } from "./tour-page.ts";
-import { createRun, preparationPath, readRun, runCookie, tourPath, type TourRun } from "./tour-run.ts";
+import { createRun, preparationPath, readRun, runCookie, type TourRun } from "./tour-run.ts";
 import { tourStyle } from "./tour-style.ts";
+import { findWinnerMailPath } from "./winner-mail.ts";
 
 const pageHeaders = {
   "content-type": "text/html; charset=utf-8",
@@ -117,6 +120,36 @@ export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
     });
   };
 
+  /** Serves a product page during a run, and plays what follows from the visitor's answer on it. */
+  const followRun = async (request: IncomingMessage, body: Buffer, run: TourRun, answer: () => Promise<Reply>) => {
+    const progress = await currentProgress(run);
+    const isSigning = progress.step === "decision" && isSignature(request, body);
+    const isOwnSignature = isSigning && (await listsOwnNomination(host.url, pathOf(request), run));
+    const reply = await answer();
+
+    if (finishesStep(request, body, reply, run, progress.step)) {
+      return act(request, run, async () => {
+        await finishStep(host, run, progress, readReturnReason(body, run));
+        return seeOther(tourPath);
+      });
+    }
+
+    const page = addTourToPage(
+      request,
+      reply,
+      run,
+      progress.step,
+      otherVoters.addOffer,
+      await findWinnerMailPath(host.url, progress),
+    );
+    if (!isOwnSignature || reply.status >= 400 || (await isWaitingForOffice(host.url, pathOf(request)))) return page;
+    // The chairman stays on the product's page, which shows the sealed decision.
+    return act(request, run, async () => {
+      await finishStep(host, run, progress);
+      return page;
+    });
+  };
+
   return {
     pages: {
       [tourPath]: {
@@ -142,15 +175,13 @@ export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
       if (!isPage || "x-forwarded-for" in request.headers) return invokeRoute();
       if (opensHome(request) && (playing || isFirstVisit(request))) return seeOther(tourPath);
       const run = playing ? undefined : readRun(request);
-      const progress = run?.mode === "on" ? await currentProgress(run) : undefined;
-      const reply = await invokeRoute();
-      if (!playing) otherVoters.notePost(request, body, reply.status);
-      if (!run || !progress || !finishesStep(request, body, reply, run, progress.step))
-        return addTourToPage(request, reply, run, progress?.step, otherVoters.addOffer);
-      return act(request, run, async () => {
-        await finishStep(host, run, progress);
-        return seeOther(tourPath);
-      });
+      const answer = async () => {
+        const reply = await invokeRoute();
+        if (!playing) otherVoters.notePost(request, body, reply.status);
+        return reply;
+      };
+      if (run?.mode === "on") return followRun(request, body, run, answer);
+      return addTourToPage(request, await answer(), run, undefined, otherVoters.addOffer);
     },
   };
 }
@@ -171,13 +202,14 @@ async function showTour(
 ): Promise<Reply> {
   const language = readLanguage(request);
   const mail = run && (await findStepMail(host.url, run, progress));
+  const winnerMailPath = await findWinnerMailPath(host.url, progress);
   const failure = error === undefined ? undefined : describeError(error).slice(0, 400);
   return {
     status: 200,
     headers: pageHeaders,
     // Product pages know only this cookie, and should continue in the same language.
     cookies: [`language=${language}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`],
-    body: renderTourPage({ language, run, progress, mail, failure, scenes: playing?.listScenes() }),
+    body: renderTourPage({ language, run, progress, mail, winnerMailPath, failure, scenes: playing?.listScenes() }),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Mailbox } from "../../emulators/mail/mailbox.ts";
+import { type Locale, tourPath } from "../../emulators/plain-page.ts";
 import type { Figure } from "../monitoring/figures.ts";
 import { createExecutionHandler, type ExecutionDeps } from "./executions/execution-routes.ts";
 import { createInvokeApi, type InvokeApiDeps } from "./local-routes/invoke-path.ts";
@@ -9,7 +10,7 @@ import { createMailHandler } from "./local-routes/local-mail.ts";
 import { createSignInHandler, signInPageReply, type LocalSignInDeps } from "./local-routes/local-sign-in.ts";
 import { problemReply } from "./problem.ts";
 import { jsonReply, type Reply } from "./reply.ts";
-import { readLocale } from "./request-language.ts";
+import { readLanguage } from "./request-language.ts";
 import { findVisitorOrigin } from "./visitor-origin.ts";
 
 type HostPathDeps = ClockDeps &
@@ -25,7 +26,7 @@ type HostPathDeps = ClockDeps &
 /** The path of the local sign-in page, which needs no emailed code. */
 export const signInPath = "/_local/sign-in";
 
-type PathHandler = (request: IncomingMessage) => Reply | Promise<Reply>;
+type PathHandler = (request: IncomingMessage, locale: Locale) => Reply | Promise<Reply>;
 
 export type HostPages = Readonly<Record<string, Readonly<Record<string, PathHandler>>>>;
 
@@ -37,15 +38,12 @@ export function createHostPathHandler(deps: HostPathDeps) {
   const { clock, endpoints, mailbox } = deps;
   const invoke = createInvokeApi(deps);
   const pages: HostPages = {
-    "/_local": {
-      GET: (request) =>
-        renderLocalIndex(readLocale(request), clock, deps.figures(), "/_local/tour" in deps.extraPages()),
-    },
+    "/_local": { GET: (_request, locale) => renderLocalIndex(locale, clock, deps.figures()) },
     "/_local/metrics": { GET: () => jsonReply(200, deps.figures()) },
     "/_local/clock": { GET: createClockHandler(deps), POST: createClockHandler(deps) },
     "/_local/executions": { GET: createExecutionHandler(deps) },
     [signInPath]: {
-      GET: (request) => signInPageReply(deps, request),
+      GET: (request, locale) => signInPageReply(deps, request, locale),
       POST: createSignInHandler(deps),
     },
     "/_local/mail": { GET: createMailHandler(mailbox) },
@@ -64,7 +62,10 @@ export function createHostPathHandler(deps: HostPathDeps) {
     const page = { ...pages, ...deps.extraPages() }[path.replace(/^(\/_local\/(?:mail|executions))\/.*$|\/$/, "$1")];
     if (!page) return problemReply(404, accept);
     const handle = page[request.method === "HEAD" ? "GET" : (request.method ?? "")];
-    return handle ? handle(request) : problemReply(405, accept, { allow: Object.keys(page).join(", ") });
+    if (!handle) return problemReply(405, accept, { allow: Object.keys(page).join(", ") });
+
+    const hasTour = tourPath in deps.extraPages();
+    return handle(request, { language: readLanguage(request), path: request.url ?? "/_local", hasTour });
   };
 }
 

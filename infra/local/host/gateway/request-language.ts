@@ -14,9 +14,3 @@ export function readLanguage(request: IncomingMessage): Language {
   const [preferred = ""] = request.headers["accept-language"]?.trim().split(/[-,;]/) ?? [];
   return ["", "*", "vi"].includes(preferred.toLowerCase()) ? "vi" : "en";
 }
-
-/** What a page of the local tools needs to render itself and its language switch. */
-export const readLocale = (request: IncomingMessage) => ({
-  language: readLanguage(request),
-  path: request.url ?? "/_local",
-});

@@ -1,14 +1,13 @@
 import type { IncomingMessage } from "node:http";
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
-import { plainPageHeaders } from "../../../emulators/plain-page.ts";
+import { type Locale, plainPageHeaders } from "../../../emulators/plain-page.ts";
 import { executionArnOf } from "../../../emulators/states/api/operation.ts";
 import type { ExecutionInfo, StatesService } from "../../../emulators/states/api/states-service.ts";
 import { localConfig, machineName } from "../../local-config.ts";
 import type { Endpoints } from "../../settings.ts";
 import { problemReply } from "../problem.ts";
 import { jsonReply, type Reply } from "../reply.ts";
-import { readLocale } from "../request-language.ts";
 import { executionPath, type ExecutionRows, executionsPath, renderExecutionList } from "./execution-list-page.ts";
 import { renderExecutionPage } from "./execution-page.ts";
 import { addRecords, findRelated } from "./execution-records.ts";
@@ -28,7 +27,7 @@ const rowsPerPage = 50;
 /** Serves the list of executions, as HTML to browsers and as JSON to other clients, and each one's page. */
 export const createExecutionHandler =
   ({ workflows, access, endpoints, isDemo }: ExecutionDeps) =>
-  async (request: IncomingMessage): Promise<Reply> => {
+  async (request: IncomingMessage, locale: Locale): Promise<Reply> => {
     const { accept } = request.headers;
     const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
     const path = pathname.replace(/\/$/u, "");
@@ -36,7 +35,6 @@ export const createExecutionHandler =
     if (path === executionsPath && accept?.includes("text/html") !== true)
       return jsonReply(200, executions.map(toExecutionJson));
 
-    const locale = readLocale(request);
     const call = createAwsCaller({ url: endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, access);
     const loadRows = async (list: readonly ExecutionInfo[]): Promise<ExecutionRows> => {
       const asked = Number(searchParams.get("skip"));

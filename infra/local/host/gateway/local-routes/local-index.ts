@@ -1,5 +1,5 @@
 import { localMessages } from "../../../emulators/local-pages.messages.ts";
-import { type Locale, markup, renderPlainPage, plainPageHeaders } from "../../../emulators/plain-page.ts";
+import { type Locale, markup, renderPlainPage, plainPageHeaders, tourPath } from "../../../emulators/plain-page.ts";
 import type { VirtualClock } from "../../clock.ts";
 import type { Figure } from "../../monitoring/figures.ts";
 import type { Reply } from "../reply.ts";
@@ -7,10 +7,9 @@ import { renderFigures } from "./local-figures.ts";
 
 /** Renders `/_local`: links to the other tools, the clock and the figures. */
 export function renderLocalIndex(
-  locale: Locale,
+  { hasTour = false, ...locale }: Locale,
   clock: VirtualClock,
   figures: readonly Figure[],
-  hasTour: boolean,
 ): Reply {
   const { index: messages, locale: format } = localMessages[locale.language];
   const now = new Date(clock.now());
@@ -31,7 +30,7 @@ export function renderLocalIndex(
     body: markup`
 <h1>${messages.title}</h1>
 <ul class="rows">
-${hasTour && link("/_local/tour", messages.tour)}
+${hasTour && link(tourPath, messages.tour)}
 ${link("/_local/mail", messages.mail)}
 ${link("/_local/sign-in", messages.signIn)}
 ${link("/_local/executions", messages.executions)}

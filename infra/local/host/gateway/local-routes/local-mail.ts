@@ -2,10 +2,9 @@ import type { IncomingMessage } from "node:http";
 import { prefersJson } from "#schemas/runtime/prefers-json.ts";
 import { renderMailboxPage, renderMailPage } from "../../../emulators/mail/mail-pages.ts";
 import type { Mailbox } from "../../../emulators/mail/mailbox.ts";
-import { plainPageHeaders } from "../../../emulators/plain-page.ts";
+import { type Locale, plainPageHeaders } from "../../../emulators/plain-page.ts";
 import { problemReply } from "../problem.ts";
 import { jsonReply, type Reply } from "../reply.ts";
-import { readLocale } from "../request-language.ts";
 
 const base = "/_local/mail";
 const defaultLimit = 500;
@@ -13,12 +12,11 @@ const defaultLimit = 500;
 /** Creates the `/_local/mail` handler, which serves the mailbox and single emails as HTML or JSON. */
 export const createMailHandler =
   (mailbox: Mailbox | undefined) =>
-  async (request: IncomingMessage): Promise<Reply> => {
+  async (request: IncomingMessage, locale: Locale): Promise<Reply> => {
     const {
       url = "",
       headers: { accept },
     } = request;
-    const locale = readLocale(request);
     // There is no local mailbox when an external SES endpoint is used.
     if (!mailbox) return problemReply(404, accept);
     const { pathname, searchParams } = new URL(url, "http://localhost");

@@ -7,7 +7,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import type { Access } from "../../../access.ts";
 import { createAwsCaller } from "../../../aws-call.ts";
-import { plainPageHeaders } from "../../../emulators/plain-page.ts";
+import { type Locale, plainPageHeaders } from "../../../emulators/plain-page.ts";
 import { tryParseJson } from "../../../try-parse-json.ts";
 import type { VirtualClock } from "../../clock.ts";
 import { localConfig } from "../../local-config.ts";
@@ -15,7 +15,6 @@ import type { Endpoints } from "../../settings.ts";
 import { createCookieJar } from "../cookie-jar.ts";
 import { readLimitedBody } from "../limited-body.ts";
 import { jsonReply, seeOther, type Reply } from "../reply.ts";
-import { readLocale } from "../request-language.ts";
 import { renderPeoplePage, type SignInUser } from "./people-page.ts";
 
 const SignInInput = z.object({ email: z.email().toLowerCase(), key: z.string().optional() });
@@ -36,7 +35,7 @@ export type LocalSignInDeps = {
  */
 export const createSignInHandler =
   ({ access, clock, endpoints, publicUrl, people }: LocalSignInDeps) =>
-  async (request: IncomingMessage): Promise<Reply> => {
+  async (request: IncomingMessage, locale: Locale): Promise<Reply> => {
     const text = (await readLimitedBody(request))?.toString() ?? "";
     // Detect a form by content, because curl sends a form content type by default.
     const isForm = /^\s*email=/.test(text);
@@ -44,7 +43,7 @@ export const createSignInHandler =
     const input = SignInInput.safeParse(fields);
     const reject = (status: number, detail: string) =>
       isForm
-        ? signInPageReply({ people }, request, status, new URLSearchParams(text).get("email") ?? "")
+        ? signInPageReply({ people }, request, locale, status, new URLSearchParams(text).get("email") ?? "")
         : jsonReply(status, { title: "Sign-in failed", status, detail });
     if (!input.success) return reject(400, 'say {"email":"ten@example.vn"}');
 
@@ -119,13 +118,14 @@ async function storeSignInCode(
 export const signInPageReply = (
   { people }: Pick<LocalSignInDeps, "people">,
   request: IncomingMessage,
+  locale: Locale,
   status = 200,
   unknownEmail?: string,
 ): Reply => ({
   status,
   headers: plainPageHeaders,
   body: renderPeoplePage({
-    locale: readLocale(request),
+    locale,
     people,
     returnTo: sameSitePath(readTarget(request)),
     unknownEmail,
