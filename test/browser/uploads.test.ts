@@ -90,6 +90,11 @@ it("uploads several pages in name order, even after the presigned form expired, 
   await row.locator(".file-what > a").click();
   await page.waitForLoadState();
   await expect.poll(() => page.evaluate('document.querySelector(".photo .turned-90")?.naturalWidth')).toBe(9);
+
+  // A transparent page shows what lies behind it.
+  await page.emulateMedia({ colorScheme: "dark" });
+  const behind = await page.evaluate('getComputedStyle(document.querySelector(".photo img")).backgroundColor');
+  expect(behind).toBe("rgb(255, 255, 255)");
 });
 
 it("reports a lost connection and allows a retry", async () => {

@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.8c0a6b6f8d1c.css",
+  stylesheet: "/assets/stylesheet.cf8246e7b938.css",
   wordText: "/assets/word-text.751484657810.css",
   upload: "/assets/upload.b34551e745e7.js",
   compare: "/assets/compare.87722795690f.js",
