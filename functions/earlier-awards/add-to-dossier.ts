@@ -10,7 +10,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 
 type DossierDeps = Pick<Deps, "clock" | "nominations">;
 
@@ -18,14 +18,20 @@ type DossierDeps = Pick<Deps, "clock" | "nominations">;
  * Lists an entry from the unit's page in its nominee's drafts. A draft that the head has confirmed only offers it,
  * because a change would cancel the confirmation.
  */
-export async function listAwardInNomineeDrafts(deps: DossierDeps, viewer: Viewer, entry: EarlierAward): Promise<void> {
+export async function listAwardInNomineeDrafts(
+  deps: DossierDeps,
+  viewer: Viewer,
+  entry: EarlierAward,
+  unitNames: readonly string[],
+): Promise<void> {
   const owned = await deps.nominations.listCreatedSince(entry.organisationId, "");
   const drafts = owned.filter(
-    ({ state, nominee }) => state === "draft" && selectNomineeAwards(nominee, [toPastAward(entry)], []).length > 0,
+    ({ state, nominee }) =>
+      state === "draft" && selectNomineeHistory(nominee, [toPastAward(entry)], unitNames).length > 0,
   );
   await mapInBatches(drafts, async (draft) => {
     const isConfirmed = confirmedDocuments(await deps.nominations.listFiles(draft.id)).length > 0;
-    if (!isConfirmed) await addToDossier(deps, viewer, draft.id, entry);
+    if (!isConfirmed) await addToDossier(deps, viewer, draft.id, entry, unitNames);
   });
 }
 
@@ -38,12 +44,15 @@ export async function addToDossier(
   viewer: Viewer,
   nominationId: Id,
   entry: EarlierAward,
+  unitNames: readonly string[],
 ): Promise<boolean> {
   const nomination = await deps.nominations.find(nominationId);
   if (nomination?.nominee.organisationId !== entry.organisationId) return false;
+
   const seat = findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination);
-  const [award] = selectNomineeAwards(nomination.nominee, [toPastAward(entry)], []);
+  const [award] = selectNomineeHistory(nomination.nominee, [toPastAward(entry)], unitNames);
   if (!seat || !award) return false;
+
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
   const { outcome } = await changeDraft(deps, nominationId, async (current) => {
     const earlierAwards = withEnteredAward(current.earlierAwards, award);

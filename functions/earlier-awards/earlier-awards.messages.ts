@@ -33,6 +33,9 @@ export const earlierAwardMessages = defineMessages({
     },
     fields: {
       who: "Ai được khen thưởng?",
+      team: "Một tập thể trong đơn vị",
+      teamName: "Tên tập thể",
+      teamHint: "Ghi như trong hồ sơ của tập thể này.",
       person: "Một cá nhân của đơn vị",
       name: "Họ và tên",
       namesake: "Chức vụ, nếu trùng họ tên với người khác",
@@ -120,6 +123,9 @@ export const earlierAwardMessages = defineMessages({
     },
     fields: {
       who: "Who received the award?",
+      team: "A team in the unit",
+      teamName: "Name of the team",
+      teamHint: "Write it as in this team’s dossier.",
       person: "A person in the unit",
       name: "Full name",
       namesake: "Position, if another person has the same name",

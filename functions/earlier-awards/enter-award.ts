@@ -16,14 +16,14 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { lineageNames, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
 import { enterCorrection } from "./correction/enter-correction.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
-import { entryForm, parseDeclaredAward, toEntryInput } from "./entry-form.rules.ts";
+import { entryForm, parseDeclaredAward, toEntryInput, toNomineeKind } from "./entry-form.rules.ts";
 import { UnitEntriesPage } from "./entry-lists.page.tsx";
 import { findRecordedDuplicate, listUnitEntries, loadUnitAccess } from "./load-entries.ts";
 
@@ -39,6 +39,9 @@ const dependencies = [
 
 type EnterAwardDeps = DepsFrom<typeof dependencies>;
 type EnterAwardRequest = SignedInRequest<{ unit: string }>;
+
+/** The unit whose form was posted, and the dossier that the user came from, if any. */
+type EntryOrigin = { readonly unit: Organisation; readonly nominationId: Id | undefined };
 
 /**
  * Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. With `submission`,
@@ -60,16 +63,16 @@ async function serveEntryForm(deps: EnterAwardDeps, request: EnterAwardRequest):
 
   const model = entries.find((entry) => entry.id === query.get("from"));
   const loadDefaults = async () =>
-    model ? toEntryInput(model) : loadDeclaredAward(deps, unit.id, nominationId, entries);
+    model ? toEntryInput(model, lineageNames([unit])) : loadDeclaredAward(deps, unit, nominationId, entries);
 
   return serveForm(request, {
     form: entryForm(pageContext.language, unit.name, toLocalDate(at)),
     defaults: method === "GET" ? await loadDefaults() : undefined,
-    loadKnown: () => loadKnownNames(deps, unit.id, nominationId, entries),
+    loadKnown: () => loadKnownNames(deps, unit, nominationId, entries),
     render: (state) => UnitEntriesPage({ unit, entries, nominationId, form: state, id }),
     save: (values) => {
       const entry = buildDraftEntry(values, unit, { id, entered: { by: viewer.person, at } });
-      return saveEntry(deps, request, entry, entries, nominationId);
+      return saveEntry(deps, request, entry, entries, { unit, nominationId });
     },
   });
 }
@@ -89,8 +92,8 @@ function buildDraftEntry(
   return {
     id,
     organisationId: unit.id,
-    nomineeKind: values.who,
-    nominee: values.name ?? unit.name,
+    nomineeKind: toNomineeKind(values.who),
+    nominee: values.name ?? values.teamName ?? unit.name,
     ...(values.namesake !== undefined && { namesake: values.namesake }),
     award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
     year: Number(values.year),
@@ -110,10 +113,10 @@ async function saveEntry(
   { pageContext: { language }, viewer }: EnterAwardRequest,
   entry: EarlierAward,
   unitEntries: readonly EarlierAward[],
-  nominationId: Id | undefined,
+  origin: EntryOrigin,
 ) {
   const existing = unitEntries.find(({ id }) => id === entry.id);
-  if (existing && hasSameFacts(existing, entry)) return listInDossiers(deps, viewer, existing, nominationId);
+  if (existing && hasSameFacts(existing, entry)) return listInDossiers(deps, viewer, existing, origin);
 
   // The user went back to a form that was already used, and entered another award.
   const fresh = existing ? { ...entry, id: deps.random.id("e") } : entry;
@@ -124,7 +127,7 @@ async function saveEntry(
   }
 
   await deps.earlierAwards.save(fresh);
-  return listInDossiers(deps, viewer, fresh, nominationId);
+  return listInDossiers(deps, viewer, fresh, origin);
 }
 
 /** Lists the award in the dossier that the user came from, or else in the nominee's drafts. Returns the next page. */
@@ -132,42 +135,44 @@ async function listInDossiers(
   deps: EnterAwardDeps,
   viewer: Viewer,
   saved: EarlierAward,
-  nominationId: Id | undefined,
+  { unit, nominationId }: EntryOrigin,
 ): Promise<string> {
+  const unitNames = lineageNames([unit]);
   if (nominationId === undefined) {
-    await listAwardInNomineeDrafts(deps, viewer, saved);
+    await listAwardInNomineeDrafts(deps, viewer, saved, unitNames);
     return routes.earlierAward(saved.id);
   }
-  const isAdded = await addToDossier(deps, viewer, nominationId, saved);
+  const isAdded = await addToDossier(deps, viewer, nominationId, saved, unitNames);
   return isAdded ? `${routes.nominationDetails(nominationId)}?part=awards` : routes.earlierAward(saved.id);
 }
 
 /** Returns the form's input for the first award of a dossier that is not entered yet. */
 async function loadDeclaredAward(
   deps: EnterAwardDeps,
-  unitId: string,
+  unit: Organisation,
   id: Id | undefined,
   entries: readonly EarlierAward[],
 ): Promise<FieldInput | undefined> {
   const nomination = id === undefined ? undefined : await deps.nominations.find(id);
-  if (nomination?.nominee.organisationId !== unitId) return undefined;
+  if (nomination?.nominee.organisationId !== unit.id) return undefined;
   const { nominee, earlierAwards } = nomination;
-  const entered = selectNomineeAwards(nominee, entries.map(toPastAward), []);
+  const unitNames = lineageNames([unit]);
+  const entered = selectNomineeHistory(nominee, entries.map(toPastAward), unitNames);
   const [line = ""] = listDeclaredAwards(earlierAwards, [...(await loadPastAwards(deps, nominee)), ...entered]);
-  return parseDeclaredAward(nominee, line);
+  return parseDeclaredAward(nominee, line, unitNames);
 }
 
 /** An award counts for a nominee only under her stored name, so the form must take that name as it is. */
 async function loadKnownNames(
   deps: EnterAwardDeps,
-  unitId: string,
+  unit: Organisation,
   nominationId: Id | undefined,
   entries: readonly EarlierAward[],
 ): Promise<FieldInput> {
-  const declared = await loadDeclaredAward(deps, unitId, nominationId, entries);
-  const inputs: FieldInput[] = [declared ?? {}, ...entries.map(toEntryInput)];
+  const declared = await loadDeclaredAward(deps, unit, nominationId, entries);
+  const inputs: FieldInput[] = [declared ?? {}, ...entries.map((entry) => toEntryInput(entry, lineageNames([unit])))];
   const listTexts = (field: string) => inputs.flatMap((input) => input[field] ?? []);
-  return { name: listTexts("name"), namesake: listTexts("namesake") };
+  return { name: listTexts("name"), teamName: listTexts("teamName"), namesake: listTexts("namesake") };
 }
 
 const hasSameFacts = (a: EarlierAward, b: EarlierAward): boolean =>

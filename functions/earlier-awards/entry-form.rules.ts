@@ -5,6 +5,7 @@ import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awa
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import { isTeamName } from "#schemas/rules/team-name.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
@@ -19,9 +20,11 @@ export function entryForm(language: Language, unitName: string, today: LocalDate
       label: labels.who,
       options: [
         { value: "collective", label: unitName },
+        { value: "team", label: labels.team },
         { value: "individual", label: labels.person },
       ],
     }),
+    teamName: field.onlyIf("who", "team", field.name({ label: labels.teamName, hint: labels.teamHint, maxChars: 200 })),
     name: field.onlyIf("who", "individual", field.personName({ label: labels.name, maxChars: 120 })),
     namesake: field.onlyIf(
       "who",
@@ -62,8 +65,9 @@ export function entryForm(language: Language, unitName: string, today: LocalDate
   return defineForm(language, fields, ({ who, award = "other", otherAward, year, date }) => {
     const code = otherAward === undefined ? award : resolveAwardName(otherAward);
     const gap = Number((date ?? today).slice(0, 4)) - Number(year);
+    const kind = who && toNomineeKind(who);
     return {
-      award: who !== undefined && isAwardCode(code) && !getAward(code).for.includes(who) && errors.notFor[who],
+      award: kind !== undefined && isAwardCode(code) && !getAward(code).for.includes(kind) && errors.notFor[kind],
       date: date !== undefined && date > today && errors.future,
       year:
         gap < 0
@@ -73,10 +77,16 @@ export function entryForm(language: Language, unitName: string, today: LocalDate
   });
 }
 
+export const toNomineeKind = (who: Nominee["kind"] | "team"): Nominee["kind"] => (who === "team" ? "collective" : who);
+
+function toAwardeeInput(kind: Nominee["kind"], name: string, unitNames: readonly string[]): FieldInput {
+  if (kind === "individual") return { who: kind, name };
+  return isTeamName(name, unitNames) ? { who: "team", teamName: name } : { who: kind };
+}
+
 /** Converts an entry to the values that prefill the form, to correct it or enter its next year. */
-export const toEntryInput = (entry: EarlierAward) => ({
-  who: entry.nomineeKind,
-  name: entry.nomineeKind === "individual" ? entry.nominee : undefined,
+export const toEntryInput = (entry: EarlierAward, unitNames: readonly string[]) => ({
+  ...toAwardeeInput(entry.nomineeKind, entry.nominee, unitNames),
   namesake: entry.namesake,
   ...(isAwardCode(entry.award) ? { award: entry.award } : { award: "other", otherAward: entry.award }),
   issuer: entry.issuer,
@@ -88,12 +98,15 @@ export const toEntryInput = (entry: EarlierAward) => ({
 });
 
 /** Prefills the form from a line of a dossier: `Bằng khen, 2019, 178/QĐ-UBND ngày 08/5/2019`. */
-export function parseDeclaredAward({ kind, name, namesake }: Nominee, line: string): FieldInput {
+export function parseDeclaredAward(
+  { kind, name, namesake }: Nominee,
+  line: string,
+  unitNames: readonly string[],
+): FieldInput {
   const [title = ""] = line.split(/[,;(]| (?:năm )?(?=\d{4}\b)/u);
   const award = resolveAwardName(title.trim());
   return {
-    who: kind,
-    name: kind === "individual" ? name : undefined,
+    ...toAwardeeInput(kind, name, unitNames),
     namesake,
     ...(isAwardCode(award) ? { award } : award !== "" && { award: "other", otherAward: award }),
     year: /(?<![\d/])(?:19|20)\d\d(?![\d/])/u.exec(line)?.[0],

@@ -102,6 +102,7 @@ export function UnitEntriesPage({ unit, entries, form, id, nominationId }: UnitP
           form={form}
           name="who"
           more={{
+            team: <FormField form={form} name="teamName" />,
             individual: (
               <>
                 <FormField form={form} name="name" />

@@ -5,11 +5,41 @@ import type { Organisation, OrganisationKind, PastAward } from "../registry/regi
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
 import type { Candidate } from "../votes/session.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
+import { hasTeamWord, isTeamName, toTeamKey } from "./team-name.rules.ts";
+
+/**
+ * Selects the awards that pages, dossiers and reports present as a nominee's own. Unlike `selectNomineeAwards`, it
+ * tells a unit from its teams, so `names` must hold the unit's names.
+ */
+export function selectNomineeHistory(
+  nominee: Pick<Candidate, "kind" | "name" | "namesake">,
+  awards: readonly PastAward[],
+  names: readonly string[],
+): PastAward[] {
+  if (nominee.kind === "individual") return selectNomineeAwards(nominee, awards, names);
+  if (!isTeamName(nominee.name, names))
+    return selectNomineeAwards(nominee, awards, names).filter((past) => !isTeamAward(past, names));
+
+  const team = toTeamKey(nominee.name, names);
+  const wordings = awards
+    .flatMap((past) => [past.nominee, past.correctedTo ?? past.nominee])
+    .filter((wording) => toTeamKey(wording, names) === team);
+  return selectNomineeAwards(nominee, awards, wordings).filter((past) =>
+    wordings.some((wording) => wording === past.nominee || wording === past.correctedTo),
+  );
+}
+
+/** Whether a collective's award is a team's. A registry file may word the unit freely, so its row must name a team. */
+export function isTeamAward(past: PastAward, unitNames: readonly string[]): boolean {
+  const name = past.correctedTo ?? past.nominee;
+  const isFromFile = !past.entry && !past.decidedHere;
+  return isTeamName(name, unitNames) && (!isFromFile || hasTeamWord(name));
+}
 
 /**
  * Selects a nominee's awards from those of its organisation, newest first: an individual's by name and `namesake` mark,
  * and for a collective all that were not granted to a person in it. `names` are the organisation's names over time.
- * Revoked awards are included, marked as such, and must not be counted.
+ * Revoked awards are included, marked as such, and must not be counted. Eligibility and the checks for duplicates use it.
  */
 export function selectNomineeAwards(
   { kind, name, namesake }: Pick<Candidate, "kind" | "name" | "namesake">,

@@ -3,7 +3,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
-import { lineageNames, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { isTeamAward, lineageNames, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { uniqueNumbers } from "../archive/archived-decisions.ts";
 import { resolveAwardeeUnits } from "../archive/awardee-units.ts";
@@ -45,7 +45,7 @@ export async function loadUnitAwards(
       .flatMap((decision) => decision?.awards ?? [])
       .reverse()
       .sort((a, b) => b.year - a.year),
-    unsigned: selectNomineeAwards(nominee, imported.flat(), lineageNames(lineage)).filter(
+    unsigned: selectNomineeHistory(nominee, imported.flat(), lineageNames(lineage)).filter(
       ({ citation = "" }) => !issuedHere.has(citation),
     ),
   };
@@ -61,7 +61,9 @@ async function loadAwardsOfDecision(
   if (!verified) return undefined;
   const { file, paper, amendedBy } = verified;
   const granted = paper ? listSignedAwards(paper, amendedBy, stored) : [];
-  const awards = granted.filter((award) => isAwardOfLineage(award, lineage));
+  const awards = granted.filter(
+    (award) => isAwardOfLineage(award, lineage) && !isTeamAward(award.row, lineageNames(lineage)),
+  );
   const { units } = await resolveAwardeeUnits(deps, awards);
   return {
     citation: `${formatDecisionNumber(number)}, ${file.paper.date}`,

@@ -26,8 +26,8 @@ const dependencies = [
 ];
 
 /**
- * Shows the public list of a unit's awards under its current and former names. Awards of its individual members are not
- * included.
+ * Shows the public list of a unit's awards under its current and former names. Awards of its teams and its people are
+ * not included.
  */
 export async function showAwards(
   deps: DepsFrom<typeof dependencies>,

@@ -2,9 +2,9 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
-import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
-import { loadPastAwards } from "../eligibility/past-awards.ts";
+import { loadUnitAwards } from "../eligibility/past-awards.ts";
 import { listOwnedPastLists } from "../list/own-nominations.ts";
 import type { PartSpec } from "./part-form.rules.ts";
 import { getReportAnswers, type RegistryAwardLines, findLastReport, prefillFromLastReport } from "./report.rules.ts";
@@ -24,14 +24,14 @@ export async function loadRegistryAwardLines(
   { earlierAwards, registry }: Pick<Deps, "earlierAwards" | "registry">,
   { nominee }: Nomination,
 ): Promise<RegistryAwardLines> {
-  const [confirmed, entries] = await Promise.all([
-    loadPastAwards({ registry }, nominee),
+  const [{ awards, names }, entries] = await Promise.all([
+    loadUnitAwards({ registry }, nominee),
     earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
   const open = entries.filter(isUnconfirmedAward);
-  const toOwnLines = (list: typeof open) => toLines(selectNomineeAwards(nominee, list.map(toPastAward), []));
+  const toOwnLines = (list: typeof open) => toLines(selectNomineeHistory(nominee, list.map(toPastAward), names));
   return {
-    confirmed: toLines(confirmed),
+    confirmed: toLines(selectNomineeHistory(nominee, awards, names)),
     entered: toOwnLines(open.filter(({ source }) => !source)),
     recorded: toOwnLines(open.filter(({ source }) => source)),
   };

@@ -8,7 +8,7 @@ import {
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import {
-  selectNomineeAwards,
+  selectNomineeHistory,
   organisationLineage,
   lineageNames,
   classifyNominee,
@@ -26,19 +26,20 @@ export async function attachPastAwards(
   candidates: readonly Candidate[],
   nominations: readonly Pick<ListedNomination, "earlierAwards" | "id">[],
 ): Promise<Candidate[]> {
-  const [histories, waiting] = await Promise.all([
-    loadAwardHistories(deps, candidates),
+  const unitIds = [...new Set(candidates.map(({ organisationId }) => organisationId))];
+  const [units, waiting] = await Promise.all([
+    loadAwardsByUnit(deps, unitIds),
     // The queue of waiting entries has only one of each answer. These reads are the histories' own.
-    mapInBatches(
-      [...new Set(candidates.map(({ organisationId }) => organisationId))],
-      deps.earlierAwards.listByOrganisation,
-    ).then((entries) => entries.flat().filter(({ state, corrects }) => state === "waiting" && !corrects)),
+    mapInBatches(unitIds, deps.earlierAwards.listByOrganisation).then((entries) =>
+      entries.flat().filter(({ state, corrects }) => state === "waiting" && !corrects),
+    ),
   ]);
   const texts = new Map(nominations.map(({ id, earlierAwards }) => [id, earlierAwards]));
   return candidates.map((candidate) => {
-    const history = histories.get(candidate.nominationId) ?? [];
+    const { awards = [], names = [] } = units.get(candidate.organisationId) ?? {};
+    const history = selectNomineeHistory(candidate, awards, names);
     const ofUnit = waiting.filter(({ organisationId }) => organisationId === candidate.organisationId);
-    const entered = selectNomineeAwards(candidate, ofUnit.map(toPastAward), []);
+    const entered = selectNomineeHistory(candidate, ofUnit.map(toPastAward), names);
     const typed = listDeclaredAwards(texts.get(candidate.nominationId) ?? "", entered);
     const text = [...typed, formatPastAwards(entered)].join("\n").trim();
     return {
@@ -77,7 +78,7 @@ export async function loadAwardHistories(
   return new Map(
     nominees.map((nominee) => {
       const { awards = [], names = [] } = units.get(nominee.organisationId) ?? {};
-      return [nominee.nominationId, selectNomineeAwards(nominee, awards, names)];
+      return [nominee.nominationId, selectNomineeHistory(nominee, awards, names)];
     }),
   );
 }
@@ -151,5 +152,5 @@ export async function loadPastAwards(
   nominee: Omit<Nominee, "nominationId">,
 ): Promise<readonly PastAward[]> {
   const { awards, names } = await loadUnitAwards(deps, nominee);
-  return selectNomineeAwards(nominee, awards, names);
+  return selectNomineeHistory(nominee, awards, names);
 }

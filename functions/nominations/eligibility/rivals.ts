@@ -4,7 +4,7 @@ import { getAward, grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { PastAward, Season } from "#schemas/registry/registry.ts";
 import { type AwardClaim, awardScope, buildAwardClaim, listClaimants } from "#schemas/rules/award-claims.rules.ts";
-import { organisationLineage, selectNamesakeAwards, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { organisationLineage, selectNamesakeAwards, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import { findAwardInScope, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
@@ -95,14 +95,14 @@ function selectRecordedAwards(
     award === grantedAs(nomination.award) &&
     (distinctFrom.includes(`${kind}-${year}`) || othersDecisions.some((number) => citation.startsWith(number)));
 
-  const selectUnderEachName = (kind: RecordKind, select: typeof selectNomineeAwards) => {
+  const selectUnderEachName = (kind: RecordKind, select: typeof selectNomineeHistory) => {
     const selected = new Set(listClaimants(nomination).flatMap((claimant) => select(claimant, awards, names)));
     return [...selected].filter((past) => !isAnotherPersons(past, kind));
   };
   return {
     own: selectUnderEachName("award", selectOwnAwards),
     ofNamesakes: selectUnderEachName("namesake", selectNamesakeAwards),
-    history: selectUnderEachName("award", selectNomineeAwards),
+    history: selectUnderEachName("award", selectNomineeHistory),
   };
 }
 

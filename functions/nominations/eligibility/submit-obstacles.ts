@@ -6,6 +6,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { NominationSummary, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -17,7 +18,7 @@ import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { judgeDossierSubmitAttempt, type SubmitAttemptStatus } from "../submit/timely-attempt.rules.ts";
 import { certificateObstacles, checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
 import { findRevokedAwardLines } from "./new-nomination.rules.ts";
-import { loadPastAwards } from "./past-awards.ts";
+import { loadUnitAwards } from "./past-awards.ts";
 
 type Preloaded = {
   /** The owner's nominations in the season. */
@@ -66,13 +67,14 @@ export async function loadSubmitObstacles(
     return { gaps, obstacles: [...requireFacts(false), ...duplicate, ...certificateObstacles(award, submittedAwards)] };
   }
 
-  const [campaign, pastAwards, unpledged, press] = await Promise.all([
+  const [campaign, { awards, names }, unpledged, press] = await Promise.all([
     registry.findSeasonCampaign(season),
-    loadPastAwards({ registry }, nominee),
+    loadUnitAwards({ registry }, nominee),
     findPledgeObstacles({ registry, clock }, { season, award, owner }),
     loadSubmitAttemptStatus({ nominations, clock, hasher }, nomination),
   ]);
 
+  const pastAwards = selectNomineeAwards(nominee, awards, names);
   const day = toLocalDate(clock.now());
   const pressedAt = press?.counts ? press.pressedAt : undefined;
   const pressDay = pressedAt === undefined ? day : toLocalDate(pressedAt);

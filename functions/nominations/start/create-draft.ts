@@ -9,7 +9,7 @@ import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier
 import type { Nomination, NominationSummary, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Digest, Id, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "#schemas/registry/registry.ts";
-import { selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { selectNomineeAwards, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { isSameNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isSameName } from "#schemas/values/normalise-text.ts";
@@ -195,8 +195,8 @@ function listCompetingAwards(
 
 /** The draft's text also lists the earlier awards that were entered and that nobody has confirmed yet. */
 function formatEarlierAwards(nominee: IdentifiedNominee, { awards, names, enteredAwards }: UnitRecords): string {
-  const confirmed = selectNomineeAwards(nominee, awards, names);
-  const unconfirmed = selectNomineeAwards(nominee, enteredAwards.filter(isUnconfirmedAward).map(toPastAward), []);
+  const confirmed = selectNomineeHistory(nominee, awards, names);
+  const unconfirmed = selectNomineeHistory(nominee, enteredAwards.filter(isUnconfirmedAward).map(toPastAward), names);
   return formatPastAwards([...confirmed, ...unconfirmed]);
 }
 

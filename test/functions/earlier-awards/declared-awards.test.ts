@@ -14,6 +14,7 @@ import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
+import { fillServedForm } from "#test/support/served-form.ts";
 
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 beforeEach(async () => {
@@ -161,4 +162,31 @@ it("takes an award under the damaged name of its dossier, and under no other dam
 
   expect((await send("Lê H??ng")).status).toBe(422);
   expect((await send(nominee.name)).status).toBe(303);
+});
+
+const teamName = "Tổ đóng gói, HTX Pô Kô";
+const startTeamDraft = () =>
+  startNomination(deps, post({ id, season: "dot-xuat", award: "MERIT_CHAIR", who: "team", teamName }));
+
+it("declares none of its unit's awards in a team's dossier", async () => {
+  await enter("htx-po-ko");
+  await startTeamDraft();
+
+  expect((await deps.nominations.find(id))?.earlierAwards).toBe("");
+  expect((await readAwardsPart()).text).not.toMatch(/Bằng khen của (?:UBND|Ban Chấp hành)/u);
+});
+
+it("enters a team's own award from its dossier, and lists it there", async () => {
+  await startTeamDraft();
+  const params = { unit: "htx-po-ko" };
+  const page = await enterAward(deps, asOfficer({ params, query: new URLSearchParams({ nomination: id }) }));
+  const { who: _unit, ...award } = entry;
+  const form = fillServedForm(page, { ...award, issuer: "UBND tỉnh" });
+
+  await enterAward(deps, asOfficer({ method: "POST", params, form }));
+
+  expect(await deps.earlierAwards.listByOrganisation("htx-po-ko")).toMatchObject([
+    { nomineeKind: "collective", nominee: teamName },
+  ]);
+  expect((await deps.nominations.find(id))?.earlierAwards).toContain("178/QĐ-UBND");
 });

@@ -5,7 +5,7 @@ import type { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { Organisation, PastAward, Season } from "#schemas/registry/registry.ts";
 import { AwardSum, GrantSum, NominationSum } from "#schemas/report-sums.ts";
 import {
-  selectNomineeAwards,
+  selectNomineeHistory,
   organisationLineage,
   lineageNames,
   classifyNominee,
@@ -70,7 +70,7 @@ async function loadStandings(
   return entries.map((entry): ReportedNomination => {
     const lineage = organisationLineage(entry.nominee.organisationId, organisationsById);
     const lineageAwards = awards.flat().filter((award) => lineage.some(({ id }) => id === award.organisationId));
-    const history = selectNomineeAwards(entry.nominee, lineageAwards, lineageNames(lineage));
+    const history = selectNomineeHistory(entry.nominee, lineageAwards, lineageNames(lineage));
     return {
       standing: classifyNominee(history, yearOf.get(entry.seasonId) ?? 0, lineage[0]),
       ...entry,

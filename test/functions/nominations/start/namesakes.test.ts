@@ -177,5 +177,5 @@ it("adds to a repeated name only the facts that differ", () => {
 
 it("prefills a declared award with the mark of the person who declared it", () => {
   const nominee = { kind: "individual", name, organisationId, namesake: "Thủ kho" } as const;
-  expect(parseDeclaredAward(nominee, "Giấy khen, 2020")).toMatchObject({ namesake: "Thủ kho" });
+  expect(parseDeclaredAward(nominee, "Giấy khen, 2020", [])).toMatchObject({ namesake: "Thủ kho" });
 });
