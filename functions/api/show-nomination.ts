@@ -81,6 +81,7 @@ async function loadRow(deps: RowDeps, viewer: Viewer, nomination: Nomination): P
 
 /** Clients recognise an entry by its title, so the API keeps these where pages use other words. */
 const releasedTitles: Partial<Record<NominationEvent["kind"], Record<Language, string>>> = {
+  reassigned: { vi: "Chuyển nơi khác thẩm định", en: "Reassigned" },
   signed: { vi: "Ký quyết định", en: "Decision signed" },
   "stage-escalated": {
     vi: "Quá hạn, đã nhắc và báo cấp trên",

@@ -4,6 +4,7 @@ import {
   type NominationTimelineEntry,
   type TimelineNames,
 } from "#functions/tracking/timeline/timeline.rules.ts";
+import { findMeetingStep } from "#functions/votes/bloc-meeting/meeting-step.rules.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 
 /** Facts leave only by name, so that one that is added later stays inside. The counts only decide whether a reason is secret. */
@@ -39,10 +40,12 @@ export function buildExportedHistory(
 ): NominationTimelineEntry[] {
   const submitted = events.find(({ kind }) => kind === "submitted")?.number ?? Infinity;
   const firstHold = events.find(({ kind }) => kind === "frozen" || kind === "objected")?.number ?? Infinity;
-  const isOpen = ({ kind, number, actor }: NominationEvent, fact: string): boolean => {
+  const isOpen = (event: NominationEvent, fact: string): boolean => {
+    const { kind, number, actor } = event;
     if (fact === "question" || fact === "answer") return /^(?:question|office)-/u.test(kind);
-    // What a person gives as a reason after a hold may repeat its ground. A vote's reason is its count.
-    if (fact === "reason") return kindsWithOpenReason.has(kind) && (number < firstHold || actor.kind === "body");
+    // What a person gives as a reason after a hold may repeat its ground. No person words a vote's or a meeting's.
+    const isGenerated = actor.kind === "body" || findMeetingStep(event) !== undefined;
+    if (fact === "reason") return kindsWithOpenReason.has(kind) && (number < firstHold || isGenerated);
     return openFacts.has(fact);
   };
   const exported = events

@@ -1,5 +1,7 @@
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { isCouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
+import { findMeetingStep } from "#functions/votes/bloc-meeting/meeting-step.rules.ts";
+import { getStageRule, isStage } from "#schemas/catalogue/stages.ts";
 import type { DecisionCancellation } from "#schemas/decision-cancellation.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
@@ -121,8 +123,10 @@ function actorName({ actor }: Pick<NominationEvent, "actor">, names: TimelineNam
   return [person, organisationName].filter((part) => part !== undefined).join(", ");
 }
 
-function eventTitle({ kind, facts, actor }: NominationEvent, language: Language): string {
+function eventTitle(event: NominationEvent, language: Language): string {
+  const { kind, facts, actor } = event;
   const messages = timelineMessages[language];
+  if (kind === "reassigned") return reassignmentTitle(event, language);
   if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
     return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
 
@@ -131,4 +135,14 @@ function eventTitle({ kind, facts, actor }: NominationEvent, language: Language)
 
   const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
   return paper ? messages.sent[paper] : messages.events[kind];
+}
+
+function reassignmentTitle(event: NominationEvent, language: Language): string {
+  const messages = timelineMessages[language];
+  const step = findMeetingStep(event);
+  if (step) return messages.meeting[step];
+
+  const { stage } = event.facts;
+  const isOutsideReview = stage !== undefined && isStage(stage) && getStageRule(stage).kind !== "review";
+  return isOutsideReview ? messages.movedOutsideReview : messages.events.reassigned;
 }

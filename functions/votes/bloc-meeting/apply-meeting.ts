@@ -21,6 +21,7 @@ import { describeEntry } from "./bloc-meeting.rules.ts";
 import { countEntry } from "./conference.rules.ts";
 import { type BlocInSeason, loadBlocInSeason } from "./meeting-context.ts";
 import { hashMeeting } from "./meeting-hash.rules.ts";
+import { formatMeetingReason } from "./meeting-step.rules.ts";
 
 type ApplyDeps = Pick<
   Deps,
@@ -110,7 +111,7 @@ const moveNomination = (
     if (isWithConfirmer === isSent) return;
 
     const { blocMeeting: _blocMeeting, ...nomination } = before;
-    const reason = `${blocVoteMessages.vi.meetingTitle(formatShortDate(date))}: ${isSent ? "chờ xác nhận" : "cần sửa"}`;
+    const reason = formatMeetingReason(date, isSent ? "sent" : "sent-back");
     // Those who read the nomination do not get the addresses.
     const accounts = authors.map((one) => ({ id: one.id, name: one.name, ties: one.ties ?? [] }));
     // Only the vote waits for the end of intake, not its confirmation.

@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showNomination } from "#functions/api/show-nomination.ts";
 import { verifyMeeting } from "#functions/audit/verify/verify-meeting.ts";
 import { createVoteObstacleMarker } from "#functions/jobs/mark-vote-obstacles.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
@@ -8,6 +9,7 @@ import { loadUploadDestination } from "#functions/nominations/documents/upload-d
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { saveCluster } from "#functions/registry/clusters/save-cluster.ts";
 import { regulationLogFacts } from "#functions/registry/vote-regulations/regulation.rules.ts";
+import { buildExportedHistory } from "#functions/reports/export/history.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
 import { blocMeetingMessages } from "#functions/votes/bloc-meeting/bloc-meeting.messages.ts";
@@ -144,6 +146,37 @@ it("leads to a sent record instead of asking for a ballot, and to its minutes af
   expect(await openSessions()).not.toContain("/sessions/new");
   await act("desk", "confirm");
   expect((await openDossier()).links).toContainEqual(link);
+});
+
+describe("the history of a record that was sent, and sent back", () => {
+  const nominationId = anId("n", 1);
+  const titles = ["Gửi kết quả cuộc họp để xác nhận", "Kết quả cuộc họp được chuyển lại để sửa"];
+
+  beforeEach(async () => {
+    await record(["1:4", "none:2"]);
+    await send();
+    const seen = String((await deps.sessions.findMeeting(id))?.version);
+    await open("desk", new URLSearchParams({ act: "return", seen, reason: "Sai ngày họp" }));
+  });
+
+  it("says so on the dossier's page", async () => {
+    const { html } = parsePage(await showDossier(deps, request("desk", undefined, nominationId)));
+    for (const title of titles) expect(html).toContain(title);
+    expect(html).not.toContain("Chuyển nơi khác thẩm định");
+  });
+
+  it("says so in the export, also after a hold", async () => {
+    const events = await deps.nominations.listEvents(nominationId);
+    const earlier = (["submitted", "frozen"] as const).map((kind) => ({ ...events[0]!, kind, number: 0, facts: {} }));
+    const history = buildExportedHistory([...earlier, ...events], { people: [], organisations: [] });
+    expect(history.filter(({ kind }) => kind === "reassigned").map(({ title }) => title)).toEqual(titles);
+  });
+
+  it("keeps its released title in the API", async () => {
+    const viewer = () => Promise.resolve(signedInAs("desk"));
+    const answer = JSON.stringify(await showNomination(deps).serve({ params: { id: nominationId }, viewer }));
+    expect(answer.match(/Chuyển nơi khác thẩm định/gu)).toHaveLength(2);
+  });
 });
 
 it("is a task only for a desk officer whom its page lets confirm", async () => {
