@@ -173,6 +173,6 @@ function markPassedOn(
   return {
     after: { ...moved, wait: { ...moved.wait, passedOn: { at, to } }, updatedAt: at },
     events: [{ kind: "passed-on", at, actor, facts }],
-    ...(to === "desk" && { stage: { ...stage, due } }),
+    ...(to === "desk" && { stage }),
   };
 }
