@@ -2,6 +2,7 @@ import type { Appendix, Article, DecisionDocument, PrintedAwardee } from "../doc
 import type { SubmissionDocument } from "../documents/submission-document.ts";
 import type { DecisionNumber, LocalDate } from "../primitives.ts";
 import { formatOfficialDate } from "../values/dates.ts";
+import { sum } from "../values/sum.ts";
 import { padDecisionNumber } from "./decisions/decision-number.rules.ts";
 
 // The wording that a paper's PDF and its Word file share.
@@ -56,19 +57,28 @@ const defaultColumnTitles = {
   note: "Ghi chú",
 } as const;
 
-const columnShares = { name: 6, kind: 4, place: 6.5, merit: 8, note: 3.5 } as const;
+/** The numbers' column, as a part of the others together. It fits three digits. */
+const numberColumnRatio = 0.07;
+
+/** Outside these lengths, a column would break its words, or take the room of the others. */
+const [minCountedChars, maxCountedChars] = [36, 100];
+
+/** A wider column has fewer lines, so the width grows only with the square root of the longest text. */
+function computeColumnShare(rows: Appendix["rows"], field: keyof PrintedAwardee): number {
+  const longest = Math.max(minCountedChars, ...rows.map((row) => row[field]?.length ?? 0));
+  return Math.sqrt(Math.min(longest, maxCountedChars));
+}
 
 /** Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from 01. */
 export function buildAppendixTable({ columns, rows }: Pick<Appendix, "columns" | "rows">) {
   const shown = fields.filter((field) => field === "name" || rows.some((row) => row[field] !== undefined));
+  const textColumns = shown.map((field) => ({
+    title: columns?.[field] ?? defaultColumnTitles[field],
+    share: computeColumnShare(rows, field),
+  }));
+  const numberShare = numberColumnRatio * sum(textColumns.map(({ share }) => share));
   return {
-    columns: [
-      { title: "TT", share: shown.includes("merit") ? 1.8 : 1.2, align: "centre" } as const,
-      ...shown.map((field) => ({
-        title: columns?.[field] ?? defaultColumnTitles[field],
-        share: columnShares[field],
-      })),
-    ],
+    columns: [{ title: "TT", share: numberShare, align: "centre" } as const, ...textColumns],
     rows: rows.map((row, index) => [String(index + 1).padStart(2, "0"), ...shown.map((field) => row[field] ?? "")]),
   };
 }
