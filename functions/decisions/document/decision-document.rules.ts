@@ -1,4 +1,5 @@
 import { proceduralLegalBases, type CouncilResult } from "#functions/nominations/letters/bases.rules.ts";
+import { addressHolder } from "#functions/nominations/letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "#functions/nominations/letters/grant.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { signingBodies } from "#schemas/catalogue/documents/signing-capacities.ts";
@@ -63,7 +64,7 @@ function buildGrantingDocument(facts: DecisionFacts): DecisionDocument {
   const { number, date, tallyDigest, chainHead } = decision;
   const wording = decisionWording(decision, season.kind, day);
   const { grant, merits } = wording;
-  const rows = fillMissingMerits(formatAwardeeLines(decision, facts.organisations), merits);
+  const rows = fillMissingMerits(addSalutations(formatAwardeeLines(decision, facts.organisations), decision), merits);
 
   return {
     mode,
@@ -99,6 +100,15 @@ function buildGrantingDocument(facts: DecisionFacts): DecisionDocument {
       },
     }),
   };
+}
+
+/** Only the printed rows get a chosen "Ông" or "Bà". The record and an amendment's lines keep the bare name. */
+function addSalutations(lines: PrintedAwardee[], { awardees, usesWordingRules }: Decision): PrintedAwardee[] {
+  if (!usesWordingRules) return lines;
+  return lines.map((line, index) => {
+    const nominee = awardees[index]?.nominee;
+    return nominee?.salutation ? { ...line, name: addressHolder(line.name, nominee) } : line;
+  });
 }
 
 /** If any awardee has a merit line, the others get the standard citation as theirs. */
