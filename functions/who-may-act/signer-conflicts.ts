@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
-import type { Actor, Participant } from "#schemas/nominations/event.ts";
+import type { Participant } from "#schemas/nominations/event.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { areOnePerson } from "#schemas/rules/registry/independence.rules.ts";
 import { isOwnCase, type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
@@ -10,7 +10,7 @@ import { loadJudge } from "./own-case.ts";
 
 /**
  * Returns the awardees for whom a signer has a conflict of interest: the signer's own cases, and those that the signer
- * appraised or whose name the signer corrected.
+ * appraised or whose name or post the signer edited.
  */
 export async function findConflictingAwardees(
   { registry, nominations, clock }: Pick<Deps, "clock" | "nominations" | "registry">,
@@ -32,17 +32,20 @@ export async function findConflictingAwardees(
   );
   const appraisedIds = await loadAppraisedIds({ nominations }, awardees, appraiserIds);
 
-  const allEditorIds = awardees.flatMap(({ respelled }) =>
-    respelled?.by.kind === "person" ? respelled.by.personId : [],
-  );
+  const allEditorIds = awardees.flatMap(listEditorIds);
   const editorIds = await loadAccountIds({ registry }, person, allEditorIds);
 
   return awardees.filter(
-    ({ nominationId, respelled }) =>
-      (respelled?.line.name !== undefined && isActorIn(respelled.by, editorIds)) ||
-      appraisedIds.has(nominationId) ||
-      ownIds.includes(nominationId),
+    (awardee) =>
+      listEditorIds(awardee).some((id) => editorIds.has(id)) ||
+      appraisedIds.has(awardee.nominationId) ||
+      ownIds.includes(awardee.nominationId),
   );
+}
+
+function listEditorIds({ respelled, reworded }: Awardee): string[] {
+  const editors = [...(respelled?.line.name === undefined ? [] : [respelled.by]), ...(reworded?.by ?? [])];
+  return editors.flatMap((actor) => (actor.kind === "person" ? actor.personId : []));
 }
 
 /** Returns those of the accounts that belong to the person, who may have several. */
@@ -98,6 +101,3 @@ async function listOwnCaseIds(
     return isOwnCase({ ...named, ownerId, allianceId }, judge) ? [nominationId] : [];
   });
 }
-
-const isActorIn = (actor: Actor, accountIds: ReadonlySet<string>): boolean =>
-  actor.kind === "person" && accountIds.has(actor.personId);

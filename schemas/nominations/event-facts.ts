@@ -27,6 +27,7 @@ export type EventFacts = {
   /** A person's edit, or the confirmation of a joining unit. `isTextEdit` tells them apart. */
   described: ({ fields: string } | { organisation: string }) & { formerName?: string; name?: string };
   "name-corrected": { formerName: string; name: string };
+  "line-reworded": { formerLine: string; line: string };
   scored: { score: string };
   "scores-checked": { score: string };
   "facts-confirmed": { facts: string; onPaper?: string; papersCameBy?: string };

@@ -20,6 +20,8 @@ const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
   "signer-conflict": "blocks",
   unprintable: "blocks",
   "corrected-name": "own-answer",
+  "reworded-line": "own-answer",
+  "dropped-rewording": "own-answer",
   objection: "own-answer",
   office: "own-answer",
   question: "own-answer",

@@ -31,6 +31,7 @@ import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
 import { respellAwardees } from "./respell-awardees.ts";
+import { rewordLine } from "./reword-line.ts";
 import { type AmendmentInput, buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";
 
 type AmendRequest = Pick<
@@ -201,10 +202,11 @@ async function composeDraft(
 const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undefined =>
   amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))?.citation;
 
-/** The acts `merit`, `name` and `spelling` edit a draft; every other act amends an issued decision. */
+/** The acts `merit`, `name`, `post` and `spelling` edit a draft; every other act amends an issued decision. */
 function routeByAct(deps: AmendDeps, request: AuthorisedRequest<{ id: string; act: string }>): Promise<Reply> {
   const { act } = request.params;
   if (act === "name") return correctName(deps, request);
+  if (act === "post") return rewordLine(deps, request);
   if (act === "spelling") return respellAwardees(deps, request);
   if (act === "merit") return editMerit(deps, request);
   return amendDecision(deps, request);

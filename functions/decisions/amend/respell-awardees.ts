@@ -17,7 +17,7 @@ import { RespellAwardeesPage } from "./respell-awardees.page.tsx";
  * submitted, and earlier releases accepted any character.
  */
 export function respellAwardees(
-  deps: Pick<Deps, "clock" | "decisions" | "registry">,
+  deps: Pick<Deps, "clock" | "decisions" | "nominations" | "registry">,
   request: AuthorisedRequest<{ id: string }>,
 ): Promise<Reply> {
   return retryOnConflict(async () => {

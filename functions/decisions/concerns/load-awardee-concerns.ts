@@ -5,10 +5,13 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { sortConcerns } from "#schemas/rules/concerns.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { findUnprintableTexts } from "#schemas/values/printable.ts";
+import { formatAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
+import { previewLine, quoteLine, withoutRewording } from "../document/reworded-line.rules.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 import type { AwardeeConcerns } from "./awardee-concerns.rules.ts";
 
@@ -36,7 +39,7 @@ export async function loadAwardeeConcerns(
   if (decision.amends) return conflicting.map((awardee) => ({ awardee, concerns: [signerConflict] }));
 
   const { awardees } = decision;
-  const [stored, { decision: current, lines }] = await Promise.all([
+  const [stored, { decision: current, lines, units }] = await Promise.all([
     deps.nominations.findMany(awardees.map(({ nominationId }) => nominationId)),
     loadCurrentText(deps, decision),
   ]);
@@ -53,12 +56,23 @@ export async function loadAwardeeConcerns(
     if (!ofNomination) return [];
 
     const concerns: Concern[] = [...ofNomination];
-    const name = current.awardees[index]?.respelled?.line.name;
+    const printed = current.awardees[index] ?? awardee;
+    const name = printed.respelled?.line.name;
     if (name !== undefined) concerns.push({ kind: "corrected-name", before: nominee.name, name });
+    if (printed.reworded) concerns.push(describeRewording(current, printed, units));
+    if (printed.droppedRewording) concerns.push({ kind: "dropped-rewording" });
     if (conflictingIds.has(nominationId)) concerns.push(signerConflict);
     if (findUnprintableTexts(lines[index]?.line).length > 0) concerns.push({ kind: "unprintable" });
     return { awardee, concerns: sortConcerns(concerns), isOwnCase: ownCaseIds.includes(nominationId) };
   });
+}
+
+function describeRewording(decision: Decision, awardee: Awardee, units: readonly Organisation[]): Concern {
+  const line = formatAwardeeLines({ ...decision, awardees: [awardee] }, units)
+    .map(quoteLine)
+    .join();
+  const before = quoteLine(previewLine(decision, withoutRewording(awardee), units));
+  return { kind: "reworded-line", before, line };
 }
 
 /**

@@ -80,25 +80,37 @@ export function formatAwardeeLines(
 }
 
 function formatAwardeeLine(
-  { nominee, organisationName, province, merit, renamed, respelled, omitsWorkplace }: Awardee,
+  awardee: Awardee,
   address: string | undefined,
   locality: string | undefined,
 ): PrintedAwardee {
-  const isPerson = nominee.kind === "individual";
-  const { name = nominee.name, position = nominee.position, workplace = organisationName } = renamed ?? {};
-  const hasWorkplace = isPerson || renamed?.workplace !== undefined;
-  const unitName = hasWorkplace ? workplace : name;
-  const location = formatLocation({ unitName, address, province }, locality);
-
-  const printsWorkplace = hasWorkplace && !omitsWorkplace;
-  const parts = [...(printsWorkplace ? [workplace] : []), ...(location === undefined ? [] : [location])];
+  const { nominee, merit, renamed, respelled } = awardee;
+  const { name = nominee.name, position = nominee.position } = renamed ?? {};
+  const place = formatPlace(awardee, address, locality);
   return {
     name,
-    ...(isPerson && position && { kind: position }),
-    ...(parts.length > 0 && { place: parts.join(", ") }),
+    ...(nominee.kind === "individual" && position && { kind: position }),
+    ...(place !== undefined && { place }),
     ...(merit !== undefined && { merit: renamed?.merit ?? merit }),
     ...respelled?.line,
   };
+}
+
+function formatPlace(
+  { nominee, organisationName, province, renamed, reworded, omitsWorkplace }: Awardee,
+  address: string | undefined,
+  locality: string | undefined,
+): string | undefined {
+  const { name = nominee.name, position = nominee.position, workplace = organisationName } = renamed ?? {};
+  // An outsider does not work at the alliance's address, so only the province follows.
+  if (reworded?.omitsAlliance)
+    return formatLocation({ unitName: position ?? name, address: undefined, province }, locality);
+
+  const hasWorkplace = nominee.kind === "individual" || renamed?.workplace !== undefined;
+  const location = formatLocation({ unitName: hasWorkplace ? workplace : name, address, province }, locality);
+  const printsWorkplace = hasWorkplace && !omitsWorkplace;
+  const parts = [...(printsWorkplace ? [workplace] : []), ...(location === undefined ? [] : [location])];
+  return parts.length > 0 ? parts.join(", ") : undefined;
 }
 
 type UnitLocation = { readonly unitName: string; readonly address: string | undefined; readonly province: string };

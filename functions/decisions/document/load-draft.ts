@@ -1,25 +1,54 @@
 import { lacksConfirmedPrize } from "#functions/nominations/prize/prize.rules.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import { buildLegalRegister, listUnconfirmedTexts } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type CurrentAwardeeLine, currentAwardeeLines, withLocalities } from "./awardee-lines.rules.ts";
+import { hasNamesake } from "./has-namesake.ts";
+import { withoutRewording } from "./reworded-line.rules.ts";
 import { withUnitNames } from "./unit-names.rules.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "registry">;
 
+type CurrentText = {
+  readonly decision: Decision;
+  readonly lines: CurrentAwardeeLine[];
+  readonly units: readonly Organisation[];
+};
+
 /** Gives a draft today's names of its provinces and units, which its approval then stores. */
 export async function loadCurrentText(
-  { clock, registry }: DraftDeps,
+  deps: DraftDeps & Pick<Deps, "nominations">,
   stored: Decision,
-): Promise<{ readonly decision: Decision; readonly lines: CurrentAwardeeLine[] }> {
-  const [units, alliances] = await Promise.all([
+): Promise<CurrentText> {
+  const { clock, registry } = deps;
+  const [units, alliances, awardees] = await Promise.all([
     registry.findOrganisations(stored.awardees.map(({ nominee }) => nominee.organisationId)),
     stored.approval ? [] : registry.listAlliances(),
+    dropNamesakeRewordings(deps, stored),
   ]);
-  const decision = withUnitNames(withLocalities(stored, alliances, toLocalDate(clock.now())), units);
-  return { decision, lines: currentAwardeeLines(decision, units) };
+  const decision = withUnitNames(withLocalities({ ...stored, awardees }, alliances, toLocalDate(clock.now())), units);
+  return { decision, lines: currentAwardeeLines(decision, units), units };
+}
+
+/** Only their posts tell namesakes apart, so a rewording no longer holds once the unit has another person of the name. */
+async function dropNamesakeRewordings(
+  deps: Pick<Deps, "nominations" | "registry">,
+  { state, amends, awardees }: Decision,
+): Promise<Awardee[]> {
+  const rewordedIds = awardees.flatMap(({ nominationId, reworded }) => (reworded ? nominationId : []));
+  if (state !== "waiting" || amends || rewordedIds.length === 0) return awardees;
+
+  const nominations = await deps.nominations.findMany(rewordedIds);
+  const droppedIds = await mapInBatches(nominations, async (one) =>
+    (await hasNamesake(deps, one)) ? one.id : undefined,
+  );
+  return awardees.map((awardee) =>
+    droppedIds.includes(awardee.nominationId) ? { ...withoutRewording(awardee), droppedRewording: true } : awardee,
+  );
 }
 
 /** Empty once the text can no longer change. */

@@ -16,20 +16,27 @@ type Unit = Pick<Organisation, "id"> & WordedUnit;
 export function withUnitNames(decision: Decision, units: readonly Unit[]): Decision {
   if (decision.state !== "waiting" || decision.amends) return decision;
   const byId = new Map(units.map((unit) => [unit.id, unit]));
-  const word = decision.usesWordingRules ? wordAwardee : renameAwardee;
-  const awardees = decision.awardees.map((awardee) => {
-    const unit = byId.get(awardee.nominee.organisationId);
-    return word(unit ? withoutOutdatedSpelling(awardee, unit) : awardee, unit);
-  });
+  const awardees = decision.awardees.map((awardee) =>
+    wordInDecision(decision, awardee, byId.get(awardee.nominee.organisationId)),
+  );
   return { ...decision, awardees };
+}
+
+/** A line that the desk rewords follows the wording rules even in an older draft. */
+export function wordInDecision({ usesWordingRules }: Decision, awardee: Awardee, unit: Unit | undefined): Awardee {
+  const word = (usesWordingRules ?? awardee.reworded) ? wordAwardee : renameAwardee;
+  return word(unit ? withoutOutdatedSpelling(awardee, unit) : awardee, unit);
 }
 
 /** Records where the wording rules depart from what was typed. */
 export function wordAwardee(awardee: Awardee, registered: WordedUnit | undefined): Awardee {
   const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, ...typed } = awardee;
-  const { nominee, organisationName, province, merit } = typed;
+  const { nominee, organisationName, province, merit, reworded } = typed;
   const unit = registered ?? { kind: "unit", name: organisationName, province };
-  const { name, position, workplace } = wordNominee(nominee, unit);
+  const { name, position, workplace } = wordNominee(
+    { ...nominee, position: reworded?.position ?? nominee.position },
+    unit,
+  );
   const printedMerit = merit && wordMerit(merit, unit);
 
   const isPerson = nominee.kind === "individual";
@@ -40,10 +47,11 @@ export function wordAwardee(awardee: Awardee, registered: WordedUnit | undefined
     ...(hasNewWorkplace && { workplace: unit.name }),
     ...(printedMerit !== merit && { merit: printedMerit }),
   };
+  const omitsWorkplace = reworded?.omitsAlliance ?? (isPerson && workplace === undefined);
   return {
     ...typed,
     ...(Object.keys(renamed).length > 0 && { renamed }),
-    ...(isPerson && workplace === undefined && { omitsWorkplace: true }),
+    ...(omitsWorkplace && { omitsWorkplace }),
   };
 }
 

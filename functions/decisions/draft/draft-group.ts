@@ -68,8 +68,12 @@ async function claimAwardees(
   ]);
   return awardees.map((awardee) => {
     const earlier = edited.find(({ nominationId }) => nominationId === awardee.nominationId);
-    const { merit = "", meritEdit, respelled } = earlier ?? {};
-    return { ...(meritEdit ? { ...withMerit(awardee, merit), meritEdit } : awardee), ...(respelled && { respelled }) };
+    const { merit = "", meritEdit, respelled, reworded } = earlier ?? {};
+    return {
+      ...(meritEdit ? { ...withMerit(awardee, merit), meritEdit } : awardee),
+      ...(respelled && { respelled }),
+      ...(reworded && { reworded }),
+    };
   });
 }
 
@@ -81,7 +85,9 @@ async function loadEditedAwardees(
 ): Promise<Awardee[]> {
   const ids = [before, ...candidates.map(({ nomination }) => nomination.decisionId)];
   const drafts = await mapInBatches([...new Set(ids.filter((id) => id !== undefined))], (id) => decisions.find(id));
-  return drafts.flatMap((draft) => draft?.awardees.filter(({ meritEdit, respelled }) => meritEdit ?? respelled) ?? []);
+  return drafts.flatMap(
+    (draft) => draft?.awardees.filter((one) => one.meritEdit ?? one.respelled ?? one.reworded) ?? [],
+  );
 }
 
 async function loadAwardees(

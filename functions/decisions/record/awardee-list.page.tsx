@@ -8,6 +8,7 @@ import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
+import { rewordMessages } from "../amend/reword-line.messages.ts";
 import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
@@ -45,8 +46,13 @@ function AwardeeRow({ decision, nominationId, line, revokedBy, number }: RowProp
   const messages = decisionDetailMessages[language];
   const post = upperFirst([line.kind, line.place].filter((part) => part !== undefined).join(", "));
   const revocation = decision.amendedBy?.find(({ by }) => by === revokedBy);
-  const editPath = (act: "merit" | "name") =>
+  const editPath = (act: "merit" | "name" | "post") =>
     `${routes.decisionAmendment(decision.id, act)}?nomination=${nominationId}`;
+
+  const hasPostOrUnit = decision.awardees.some(
+    (one) =>
+      one.nominationId === nominationId && (one.nominee.kind === "individual" || one.renamed?.workplace !== undefined),
+  );
 
   return (
     <NameRow
@@ -61,6 +67,7 @@ function AwardeeRow({ decision, nominationId, line, revokedBy, number }: RowProp
           about={line.name}
           links={[
             { href: editPath("name"), text: spellingMessages[language].typo.link },
+            ...(hasPostOrUnit ? [{ href: editPath("post"), text: rewordMessages[language].link }] : []),
             { href: editPath("merit"), text: messages.editMerit },
           ]}
         />

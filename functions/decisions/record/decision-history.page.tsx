@@ -56,12 +56,23 @@ export function DecisionHistory({ decision, replacement }: Props) {
   );
 }
 
-function listDraftEvents({ openedAt, remindedAt, approval }: Decision, language: Language): TimelineItem[] {
+function listDraftEvents(decision: Decision, language: Language): TimelineItem[] {
+  const { openedAt, remindedAt, approval } = decision;
   const { events } = decisionDetailMessages[language];
   const items: TimelineItem[] = [{ at: openedAt, title: events.opened }];
+  items.push(...listRewordings(decision, language));
   if (remindedAt !== undefined) items.push({ at: remindedAt, title: events.reminded });
   if (approval) items.push({ at: approval.at, title: events.signed, by: approval.name });
   return items;
+}
+
+/** A wording that came from a cancelled draft is in that draft's history. */
+function listRewordings({ awardees, openedAt }: Decision, language: Language): TimelineItem[] {
+  const title = decisionDetailMessages[language].events.reworded;
+  return awardees
+    .flatMap(({ nominee, reworded }) => (reworded ? { at: reworded.at, title, detail: nominee.name } : []))
+    .filter(({ at }) => at >= openedAt)
+    .toSorted((a, b) => a.at.localeCompare(b.at));
 }
 
 function listSignedCopyEvents({ external, signedCopy }: Decision, language: Language): TimelineItem[] {

@@ -56,6 +56,7 @@ export const decisionDetailMessages = defineMessages({
     historyTitle: "Diễn biến",
     events: {
       opened: "Lập và trình ký",
+      reworded: "Viết lại chức vụ, đơn vị",
       reminded: "Gửi thư nhắc ký",
       signed: "Đồng ý ban hành (ghi nhận qua liên kết)",
       numbered: "Cấp số và ngày",
@@ -192,6 +193,7 @@ export const decisionDetailMessages = defineMessages({
     historyTitle: "What happened",
     events: {
       opened: "Drawn up and sent for signature",
+      reworded: "Post or unit reworded",
       reminded: "Reminder sent",
       signed: "Approved (recorded through an emailed link)",
       numbered: "Numbered and dated",

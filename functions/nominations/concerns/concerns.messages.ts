@@ -28,6 +28,8 @@ export const concernMessages = defineMessages({
       "signer-conflict": "có liên quan đến người ký",
       unprintable: "có chữ không in được",
       "corrected-name": "có tên đã được sửa",
+      "reworded-line": "có dòng in đã viết lại",
+      "dropped-rewording": "không in theo cách viết đã sửa",
       objection: "có ý kiến phản đối",
       office: "có cơ quan không thống nhất",
       question: "có câu hỏi chưa được trả lời",
@@ -71,6 +73,9 @@ export const concernMessages = defineMessages({
     more: (count: number) => `Còn ${count} chỗ khác.`,
     corrected: (before: string, name: string) =>
       `Hồ sơ ghi “${before}”; quyết định in “${name}”. Đây có thể là một người hoặc tập thể khác, và đơn vị chưa xác nhận tên mới.`,
+    reworded: (before: string, line: string) =>
+      `Theo hồ sơ: “${before}”. Ban Tổ chức cán bộ viết lại, và quyết định in: “${line}”.`,
+    droppedRewording: "Đơn vị nay có người cùng họ tên, nên quyết định in chức vụ và đơn vị theo hồ sơ.",
     renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
     warnings: {
       "not-bloc-leader": "chưa được khối thi đua bình xét là đơn vị dẫn đầu (Điều 26)",
@@ -97,6 +102,8 @@ export const concernMessages = defineMessages({
       "signer-conflict": "connected with the signer",
       unprintable: "with letters that cannot be printed",
       "corrected-name": "with a corrected name",
+      "reworded-line": "with a reworded line",
+      "dropped-rewording": "not printed as reworded",
       objection: "objected to",
       office: "with an office’s concern",
       question: "with an unanswered question",
@@ -139,6 +146,10 @@ export const concernMessages = defineMessages({
     more: (count) => `There are ${count} more.`,
     corrected: (before, name) =>
       `The dossier says “${before}”; the decision prints “${name}”. This may be another person or team, and the unit has not confirmed the new name.`,
+    reworded: (before, line) =>
+      `The dossier gives “${before}”. The desk reworded it, and the decision prints “${line}”.`,
+    droppedRewording:
+      "The unit now has another person of this name, so the decision prints the dossier’s post and unit.",
     renamed: (before, name) => `“${before}” is now “${name}”.`,
     warnings: {
       "not-bloc-leader": "no bloc has ranked it as its leader (Article 26)",
@@ -206,6 +217,10 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return concern.warnings.map((warning) => `${upperFirst(messages.warnings[warning])}.`);
     case "corrected-name":
       return [messages.corrected(concern.before, concern.name)];
+    case "reworded-line":
+      return [messages.reworded(concern.before, concern.line)];
+    case "dropped-rewording":
+      return [messages.droppedRewording];
     case "new-name":
       return [messages.renamed(concern.before, concern.name)];
     case "abolished-address":

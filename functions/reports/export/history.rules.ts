@@ -14,7 +14,7 @@ const openFacts: ReadonlySet<string> = new Set<keyof NominationEvent["facts"]>(
       ["stage", "organisation", "due", "version", "score", "number", "name", "formerName", "askedIn"],
       ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
       ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
-      ["onPaper", "papersCameBy", "formerWriter", "reply"],
+      ["onPaper", "papersCameBy", "formerWriter", "reply", "formerLine", "line"],
     ] as const
   ).flat(),
 );

@@ -119,18 +119,20 @@ function describeGrounds({ facts }: NominationEvent, language: Language): Option
   ];
 }
 
-/** The version that was submitted, the reply that came with it, and a change of name. */
+/** The version that was submitted, the reply that came with it, and a change of name or wording. */
 function describeRevision(event: NominationEvent, language: Language): OptionalLine[] {
   const messages = timelineMessages[language];
-  const { version, formerName, name } = event.facts;
+  const { version, formerName, name, formerLine, line } = event.facts;
   const reply = readReply(event);
   const showsVersion = version !== undefined && event.kind.includes("submitted");
   const isRenamed = formerName !== undefined && name !== undefined;
+  const isReworded = formerLine !== undefined && line !== undefined;
 
   return [
     showsVersion ? messages.version(version) : undefined,
     reply && `${resubmissionMessages[language].reply[reply.by]}: ${reply.text}`,
     isRenamed ? messages.renamed(formerName, name) : undefined,
+    isReworded ? messages.reworded(formerLine, line) : undefined,
   ];
 }
 

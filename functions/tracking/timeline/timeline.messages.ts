@@ -7,6 +7,7 @@ export const timelineMessages = defineMessages({
     events: {
       drafted: "Tạo hồ sơ",
       "name-corrected": "Sửa cách viết tên trong dự thảo quyết định",
+      "line-reworded": "Viết lại chức vụ, đơn vị trong dự thảo quyết định",
       described: "Sửa nội dung đề nghị",
       scored: "Tự chấm điểm",
       "scores-checked": "Kiểm tra chéo điểm",
@@ -85,6 +86,7 @@ export const timelineMessages = defineMessages({
     head: (name: string) => `Người đứng đầu: ${name}`,
     version: (number: string) => `Bản nộp lần ${number}`,
     renamed: (from: string, to: string) => `Tên cũ: ${from}. Tên mới: ${to}`,
+    reworded: (from: string, to: string) => `Trước: ${from}. Nay: ${to}`,
     mailTo: (name: string) => `Gửi thư cho ${name}`,
     mail: (subject: string, state: string) => `${subject} (${state})`,
     mailStates: {
@@ -103,6 +105,7 @@ export const timelineMessages = defineMessages({
     events: {
       drafted: "Dossier created",
       "name-corrected": "Name corrected in the draft decision",
+      "line-reworded": "Post or unit reworded in the draft decision",
       described: "Text changed",
       scored: "Scored by the unit itself",
       "scores-checked": "Scores checked by another alliance",
@@ -181,6 +184,7 @@ export const timelineMessages = defineMessages({
     head: (name: string) => `Head of the unit: ${name}`,
     version: (number: string) => `Version ${number}`,
     renamed: (from: string, to: string) => `Formerly: ${from}. Now: ${to}`,
+    reworded: (from: string, to: string) => `Before: ${from}. Now: ${to}`,
     mailTo: (name: string) => `Email to ${name}`,
     mail: (subject: string, state: string) => `${subject} (${state})`,
     mailStates: {

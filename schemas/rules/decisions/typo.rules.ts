@@ -28,7 +28,8 @@ function addsSymbol(submitted: string, corrected: string): boolean {
   return (after.match(symbolPattern) ?? []).some((symbol) => after.split(symbol).length > before.split(symbol).length);
 }
 
-function isWithinEdits(a: string, b: string, edits: number): boolean {
+/** Compares texts without accents. An edit adds, removes or replaces one letter. */
+export function isWithinEdits(a: string, b: string, edits: number): boolean {
   let start = 0;
   while (start < a.length && isSameLetter(a.charAt(start), b.charAt(start))) start += 1;
   if (start === a.length && start === b.length) return true;

@@ -9,7 +9,7 @@ import { checkDuplicates } from "./duplicates.ts";
 import { watchEmails } from "./emails.ts";
 import { checkEndings } from "./endings.ts";
 import { watchErrors } from "./errors.ts";
-import { checkPrintedNames } from "./names.ts";
+import { checkPrintedNames, checkRewordedLines } from "./names.ts";
 import { checkLostAwards, checkPlaceNotices, watchLostTasks } from "./notices.ts";
 import { watchPlaces } from "./places.ts";
 import { checkOpenQuestions } from "./requests.ts";
@@ -77,6 +77,7 @@ export function watchInvariants(world: World) {
       checkEndedSeats(world, changes);
       checkDuplicates(world, changes);
       checkPrintedNames(world, changes);
+      checkRewordedLines(world, changes);
       checkConfirmations(changes, actorId);
       checkLostTasks(changes, actorId);
       checkLostAwards(world, changes, actorId);

@@ -200,6 +200,16 @@ export const ofRecords: Disturbances = {
   ],
   "cancel a vote": [2, manage("cancel")],
   "correct a meeting's facts": [1, manage("meeting")],
+  "reword a post": [
+    6,
+    ({ world, waiting: { kind, id }, nomination }) => {
+      if (kind !== "decision" || nomination?.nominee.position === undefined) return false;
+      const { position, organisationId } = nomination.nominee;
+      const withUnit = `${position} ${world.records.find("organisation", organisationId)?.name}`;
+      const path = `/decisions/${id}/amend/post?nomination=${nomination.id}`;
+      return [visit(desk, path, { goal: "/decisions/{id}/amend/{act}", fields: { position: [withUnit] } })];
+    },
+  ],
   "cancel a decision": [
     4,
     ({ waiting }) => waiting.kind === "decision" && [send(desk, `/decisions/${waiting.id}/cancel`)],

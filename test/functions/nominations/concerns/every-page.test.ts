@@ -56,8 +56,10 @@ async function nominateNamesake() {
   await refreshConcerns(deps, await deps.nominations.findMany([other.id]));
 }
 
-/** The two kinds that arise only at signing are tested with it. Any other new kind needs a cause here. */
-const causes: Record<Exclude<ConcernKind, "signer-conflict" | "unprintable">, Cause> = {
+type SigningKind = "corrected-name" | "dropped-rewording" | "reworded-line" | "signer-conflict" | "unprintable";
+
+/** The kinds that arise only at signing are tested with it. Any other new kind needs a cause here. */
+const causes: Record<Exclude<ConcernKind, SigningKind>, Cause> = {
   hold: { after: () => deps.change({ objected: deps.clock.now() }), says: "Từ ngày 10/10/2022" },
   duplicate: { fields: { award: "MEDAL_COOP" }, after: record({ award: "MEDAL_COOP" }), says: "chỉ tặng một lần" },
   objection: { after: () => deps.upholdObjection(), says: "Phản đối có cơ sở" },
