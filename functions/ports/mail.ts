@@ -58,15 +58,23 @@ export type Mailer = {
  */
 export type UndeliveredMails = ReadonlyMap<
   string,
-  readonly Pick<MailRecord, "at" | "failure" | "id" | "name" | "personId" | "state">[]
+  readonly Pick<MailRecord, "at" | "failure" | "firstDueAt" | "id" | "name" | "personId" | "state">[]
+>;
+
+/** A delivery record without the email's body. */
+export type MailSummary = Pick<
+  MailRecord,
+  "at" | "firstDueAt" | "id" | "kind" | "name" | "personId" | "sentAt" | "state" | "subject"
 >;
 
 /** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */
 export type MailRecordStore = {
   /** Lists the emails about a nomination, session or decision. If rechecked, none has an outdated state. */
   readonly listBySubject: (subjectId: Id, options?: { readonly isRechecked: boolean }) => Lagging<MailRecord[]>;
+  /** Lists the latest twenty emails of a subject, without those that are held for a digest. */
+  readonly listLatestBySubject: (subjectId: Id) => Lagging<MailSummary[]>;
   /**
-   * Lists the emails that bounced, and all that are delayed. A bounce stays listed until `resolveBounces`
+   * Lists the emails that bounced or expired, and all that are delayed. A failed one stays listed until `resolveBounces`
    * finds a later successful delivery.
    */
   readonly listUndelivered: (now: Instant) => Lagging<UndeliveredMails>;
@@ -74,7 +82,7 @@ export type MailRecordStore = {
   readonly listLatestUndelivered: (
     now: Instant,
   ) => Lagging<{ readonly undelivered: UndeliveredMails; readonly isCut: boolean }>;
-  /** Lists one page of the emails that bounced, newest first. */
+  /** Lists one page of the emails that bounced or expired, newest first. */
   readonly listFailed: (
     cursor?: string,
   ) => Lagging<Page<Pick<MailRecord, "at" | "failure" | "name" | "personId" | "state">>>;
@@ -82,7 +90,7 @@ export type MailRecordStore = {
   readonly listDelayed: (now: Instant, cursor?: string) => Lagging<Page<Pick<MailRecord, "name">>>;
   /** Returns when the oldest queued email was due. That may be in the future. */
   readonly findOldestUnsentTime: () => Lagging<Instant | undefined>;
-  /** Stops listing the bounces, of one person or of all, after which an email was delivered. */
+  /** Stops listing the bounced and expired emails, of one person or of all, after which an email was delivered. */
   readonly resolveBounces: (recipientId?: string) => Promise<void>;
   /** Lists the oldest emails held for a person's daily digest, with their content. */
   readonly listHeldForDailyDigest: (personId: string) => Lagging<MailRecord[]>;

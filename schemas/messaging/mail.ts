@@ -160,6 +160,10 @@ export const isNoticeToFormerAddress = ({ id }: Pick<Mail, "id">): boolean => /^
 export const MailFailure = z.enum(["temporary", "tls", "complaint"]);
 export type MailFailure = z.infer<typeof MailFailure>;
 
+/** Why an email has not reached its recipient, most serious first. Only a bounce says anything about the address. */
+export const UnreachedReason = z.enum(["bounced", "expired", "waiting"]);
+export type UnreachedReason = z.infer<typeof UnreachedReason>;
+
 /** The stored delivery record of an email. It holds the body only until it is sent, and never the link token. */
 export const MailRecord = z.object({
   id: z.string(),
@@ -171,18 +175,25 @@ export const MailRecord = z.object({
   at: Instant,
   /**
    * `joined`: sent as part of a daily digest. `dropped`: never sent, because its action was no longer needed, or
-   * because it had a secret and its one attempt failed.
+   * because it had a secret and its one attempt failed. `expired`: still needed, but it never left and is no longer
+   * retried. Before data format 17 that was stored as `bounced`.
    */
-  state: z.enum(["pending", "sent", "joined", "bounced", "dropped"]),
+  state: z.enum(["pending", "sent", "joined", "bounced", "expired", "dropped"]),
   waiting: Mail.optional(),
+  /** When the first of the unsent emails that this one replaced was due. */
+  firstDueAt: Instant.optional(),
   /** The number of claims on a pending email, and the time of the last. Only the claiming run sends it. */
   version: PositiveInt.optional(),
   triedAt: Instant.optional(),
   failure: MailFailure.optional(),
   recentNews: Mail.shape.recentNews,
-  /** The email bounced, but a later one reached the same person. */
+  /** The email bounced or expired, but a later one reached the same person. */
   madeGood: z.literal(true).optional(),
   /** Older records lack this. */
   sentAt: Instant.optional(),
 });
 export type MailRecord = z.infer<typeof MailRecord>;
+
+/** Whether an email was needed, did not arrive and will not be tried again. */
+export const hasMailFailed = ({ state }: Pick<MailRecord, "state">): boolean =>
+  state === "bounced" || state === "expired";

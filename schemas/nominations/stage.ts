@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { AwardCodeSchema, StageNameSchema } from "../catalogue-codes.ts";
+import { UnreachedReason } from "../messaging/mail.ts";
 import { Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt } from "../primitives.ts";
 import { RoleName, Seat } from "../registry/registry.ts";
 import { isVoteObstacle, VoteObstacle } from "../values/wait.ts";
@@ -76,8 +77,10 @@ export const Stall = z.object({
   since: Instant,
   /** The people who were not reached or have not answered. */
   names: z.array(z.string()),
-  /** One of those people whose email address can be corrected. */
+  /** One of those people: one whose email bounced, if any did. */
   personId: Slug.optional(),
+  /** Why that person was not reached, if that is known. Stalls from before data format 17 lack it. */
+  mail: UnreachedReason.optional(),
   /** That person is an officer whom only an administrator may correct, because of another seat. */
   hasOtherSeat: z.literal(true).optional(),
   sessionId: Id.optional(),
@@ -85,7 +88,7 @@ export const Stall = z.object({
   why: UndecidedReason.optional(),
   /** How many more voters a secret ballot needs. */
   missing: PositiveInt.optional(),
-  /** An invitation to vote, or the question to a consulted office, bounced. */
+  /** The question to a consulted office bounced. */
   hasBounced: z.literal(true).optional(),
   /** A fingerprint of the nomination's state. If it has changed, the stall is evaluated again. */
   seen: z.string(),

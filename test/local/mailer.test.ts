@@ -419,7 +419,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
     });
 
-    it("does not let a rejected email block the queue, and eventually marks it as bounced", async () => {
+    it("does not let a rejected email block the queue, and eventually marks it as expired", async () => {
       const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
       const refused = await startRejectingSes(url!, (sent) =>
         sent.includes("nobody@kon-tum.example") ? "MessageRejected" : undefined,
@@ -435,7 +435,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(await deliveredSubjects("behind@kon-tum.example")).toHaveLength(1);
       expect(await mailerAt(() => "2022-10-25T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
       const record = await recordOf("refused-mail");
-      expect(record).toMatchObject({ state: "bounced" });
+      expect(record).toMatchObject({ state: "expired" });
       expect(record?.waiting).toBeUndefined();
       process.env["AWS_ENDPOINT_URL_SESV2"] = url;
       refused.close();

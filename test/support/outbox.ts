@@ -128,6 +128,8 @@ export const fakeOutbox = (
     mails.map(recordOf).filter((record) => key in buildMailItem(record));
   const mailRecords: MailRecordStore = {
     listBySubject: (id) => Promise.resolve(listIndexed("placePK").filter(({ about }) => about.includes(id))),
+    listLatestBySubject: async (id) =>
+      (await mailRecords.listBySubject(id)).filter((record) => !mails.find((mail) => mail.id === record.id)?.mayWait),
     listUndelivered: () =>
       Promise.resolve(Map.groupBy(listIndexed("holderPK").filter(isNameable), ({ about }) => about[0] ?? "")),
     listLatestUndelivered: async (now) => ({

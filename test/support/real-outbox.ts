@@ -15,8 +15,14 @@ export type RealOutbox = Awaited<ReturnType<typeof startRealOutbox>>;
 /** Starts the real mailer on a fixture's table. It decides what is a repeat, what stays queued and which bounces count. */
 export async function startRealOutbox(fixture: StoredFixture, dailyLimit = 0) {
   const sent: { id: string; to: string; body: string }[] = [];
+  /** While `isDown`, the mail service accepts nothing. */
+  const service = { isDown: false };
   const ses = await startLoopbackServer(async (request, response) => {
     const body = String(await buffer(request));
+    if (service.isDown) {
+      response.writeHead(400, { "x-amzn-ErrorType": "SendingPausedException" }).end("{}");
+      return;
+    }
     const { EmailTags, Destination } = JSON.parse(body) as SesRequest;
     sent.push({ id: EmailTags[0].Value, to: /[\w.-]+@[\w.-]+/.exec(Destination.ToAddresses[0])![0], body });
     response.end("{}");
@@ -26,6 +32,7 @@ export async function startRealOutbox(fixture: StoredFixture, dailyLimit = 0) {
   return {
     ports: createMailPorts(fixture, dailyLimit),
     sent,
+    service,
     close: () => {
       vi.unstubAllEnvs();
       return ses.close();

@@ -51,7 +51,7 @@ export const indexPartitions = {
   /** The drafts that a person is writing on behalf of cooperatives. */
   holderOfDrafts: (personId: string) => `WRITER#${personId}`,
   holderOfStandIns: () => "STAND-INS",
-  /** Bounced emails, the desk's notices and unanswered objections. */
+  /** Bounced and expired emails, the desk's notices and unanswered objections. */
   holderOfDeskAlerts: () => "MAILS-IN-VAIN",
   /** The partition of older objections. The registry import migrates them. */
   holderOfLegacyObjections: () => "OBJECTIONS",

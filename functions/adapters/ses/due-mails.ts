@@ -48,3 +48,10 @@ export function supersedes({ at, waiting }: MailRecord, mail: Mail, since: Insta
     waiting.link?.purpose === link.purpose && waiting.link.subjectId === link.subjectId && (!keepsLinks || isSameText)
   );
 }
+
+/** Returns when the first of the emails that this one replaces was due. Undefined if it replaces none. */
+export function findFirstDueTime(record: MailRecord, queued: readonly MailRecord[]): Instant | undefined {
+  const replaced = queued.filter(({ waiting, at }) => waiting && supersedes(record, waiting, at));
+  const times = replaced.map(({ at, firstDueAt }) => firstDueAt ?? at);
+  return [record.firstDueAt ?? [], times].flat().toSorted()[0];
+}

@@ -24,7 +24,7 @@ import {
 import { maxTransactionItems, type TableWrite } from "../dynamodb/table-writes.ts";
 import type { WorkTable } from "../dynamodb/work-table.ts";
 import { withCurrentAddress } from "./current-address.ts";
-import { isClaimable, selectLeftMails, supersedes } from "./due-mails.ts";
+import { findFirstDueTime, isClaimable, selectLeftMails, supersedes } from "./due-mails.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
 import type { SenderSettings } from "./ses-sender.ts";
 
@@ -103,8 +103,8 @@ export function sesMailer(
    * Tries to deliver a claimed email. Returns false if it needs a retry. The held emails of a digest stay queued until
    * it is sent, since the next day's digest may replace it.
    */
-  const deliver = async (mail: Mail, at: string): Promise<boolean> => {
-    const record = buildPendingMailRecord(mail, at);
+  const deliver = async (mail: Mail, { at, firstDueAt }: MailRecord): Promise<boolean> => {
+    const record = { ...buildPendingMailRecord(mail, at), ...(firstDueAt !== undefined && { firstDueAt }) };
     const [addressed, alliance] = await address(mail);
     const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
     if (isErasedAddress(addressed.to.email)) {
@@ -140,13 +140,15 @@ export function sesMailer(
   const redeliver = async (record: MailRecord, refresh: RefreshMail, queue: MailQueue): Promise<boolean> => {
     // A record has no content if its function ended while sending a secret.
     const { waiting: mail, at, personId } = record;
-    const isSuperseded = mail && queue.byPerson.get(personId)?.some((queued) => supersedes(queued, mail, at));
-    const current = mail && !isSuperseded ? await refresh(mail, at) : undefined;
+    const queued = queue.byPerson.get(personId) ?? [];
+    const successor = mail && queued.findLast((other) => supersedes(other, mail, at));
+    if (successor) await saveFirstDueTime(table, successor, findFirstDueTime(successor, queued));
+    const current = mail && !successor ? await refresh(mail, at) : undefined;
 
     const isExpired = findRetryEnd(record, queue.liveSince) <= clock.now();
-    if (current && !isExpired) return deliver(current, at);
+    if (current && !isExpired) return deliver(current, { ...record, firstDueAt: findFirstDueTime(record, queued) });
 
-    await recordOutcome(record, { state: current ? "bounced" : "dropped" });
+    await recordOutcome(record, { state: current ? "expired" : "dropped" });
     return true;
   };
 
@@ -167,8 +169,8 @@ export function sesMailer(
     while (due.length > 0) {
       const batchStartMs = Date.parse(clock.now());
       const batch = due.splice(0, callerBatchSize).map(async (record) => {
-        const { waiting, at } = record;
-        return waiting !== undefined && attempt(record, () => deliver(waiting, at));
+        const { waiting } = record;
+        return waiting !== undefined && attempt(record, () => deliver(waiting, record));
       });
       results.push(...(await Promise.all(batch)));
       const nowMs = Date.parse(clock.now());
@@ -263,6 +265,12 @@ async function storeAnnouncements(
     ...(await storeMails(table, scheduled.filter(isNew), pace.now)),
     ...(await requeueDroppedMails(table, scheduled.filter(wasDropped), pace.now)),
   ];
+}
+
+/** A replaced email leaves the queue, so its successor must tell how long the recipient has been waiting. */
+async function saveFirstDueTime(table: WorkTable, { id }: MailRecord, firstDueAt: Instant | undefined): Promise<void> {
+  if (firstDueAt === undefined) return;
+  await tryWrite(table.write([{ at: keys.mail(id), set: { firstDueAt }, when: { state: "pending" } }]));
 }
 
 /** The query ends at `now`, because emails that are not due yet wait in the same partition. */

@@ -22,7 +22,7 @@ import { decisionListMessages } from "./decisions.messages.ts";
 type Props = {
   readonly decision: Decision;
   readonly mayCancel?: boolean;
-  readonly reminderRefusal?: SignerReminderRefusal | undefined;
+  readonly reminderRefusal?: SignerReminderRefusal | "unsent" | undefined;
 };
 
 /** Renders the desk's actions on a decision that is not issued. */

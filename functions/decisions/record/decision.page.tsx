@@ -5,6 +5,8 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { unsentMessages } from "#functions/platform/mails/unsent.messages.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { Decision } from "#schemas/decision.ts";
@@ -48,7 +50,7 @@ type DecisionView = {
   /** Who must act on a draft, and by when. */
   readonly step: Pick<Interruption, "deadline" | "seats">;
   /** Why the signer cannot be reminded now. */
-  readonly reminderRefusal?: SignerReminderRefusal | undefined;
+  readonly reminderRefusal?: SignerReminderRefusal | "unsent" | undefined;
   readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
@@ -60,8 +62,8 @@ type DecisionView = {
   /** Name of the signer; undefined if no seat holder is eligible. */
   readonly signer: string | undefined;
   readonly listed: readonly AwardeeConcerns[];
-  /** Names of the recipients whom emails about this decision have not reached. */
-  readonly unreached: readonly string[];
+  /** The recipients whom emails about this decision have not reached. */
+  readonly unreached: readonly UnreachedRecipient[];
   /** Names of the awardees who cause a conflict of interest for the seat holders. */
   readonly conflictingNames: readonly string[];
   readonly notice: DecisionNotice | undefined;
@@ -108,11 +110,7 @@ export function DecisionPage(view: DecisionView) {
           <p>{messages.conflict(abridgeNames(view.conflictingNames, language))}</p>
         </Notice>
       )}
-      {view.unreached.length > 0 && (
-        <Notice kind="warning" title={messages.unreachedTitle(view.unreached.join(", "))}>
-          <p>{decision.state === "waiting" ? messages.unreached : messages.notNotified}</p>
-        </Notice>
-      )}
+      <UndeliveredMailNotices decision={decision} unreached={view.unreached} />
       {view.lacksPrize && <UnconfirmedPrizeNotice />}
       {view.listed.length === 0 && <CorrectedNamesNotice decision={decision} />}
       <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
@@ -250,4 +248,24 @@ function DecisionFacts({ decision }: Pick<DecisionView, "decision">) {
 
   const total = describePrizeTotal(decision, unrevokedAwardees(decision), language);
   return <SummaryList rows={[{ label: awardeeMessages[language].total, value: total }]} />;
+}
+
+type UndeliveredProps = { readonly decision: Decision; readonly unreached: readonly UnreachedRecipient[] };
+
+/** Renders a warning for each reason why the decision's emails did not arrive. */
+function UndeliveredMailNotices({ decision, unreached }: UndeliveredProps) {
+  const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
+  const bounced = decision.state === "waiting" ? messages.unreached : messages.notNotified;
+  const advice = { ...unsentMessages[language], bounced };
+
+  return (
+    <>
+      {[...Map.groupBy(unreached, ({ mail }) => mail)].map(([mail, people]) => (
+        <Notice kind="warning" title={messages.unreachedTitle(people.map(({ name }) => name).join(", "))}>
+          <p>{advice[mail]}</p>
+        </Notice>
+      ))}
+    </>
+  );
 }

@@ -8,6 +8,7 @@ import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Decision } from "#schemas/decision.ts";
+import { hasMailFailed } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { listManualReminders } from "#schemas/rules/deadline.rules.ts";
 import { loadEligibleSigners, buildSignatureRequestMails } from "../sign/ask-signer.ts";
@@ -37,7 +38,7 @@ const remedyOutcomes = {
 } as const;
 
 /**
- * Sends the chairman a signing reminder, within the limit and at most once a day unless an email bounced. The reminder
+ * Sends the chairman a signing reminder, within the limit and at most once a day unless an email failed. The reminder
  * is saved before sending, on condition that the decision is unchanged since the form was shown.
  */
 export async function remindSigner(
@@ -51,22 +52,22 @@ export async function remindSigner(
   if (form.get("form") !== String(version)) return redirectWith("changed");
   const now = deps.clock.now();
   const signers = (await loadEligibleSigners(deps, decision)).eligible.map(({ person }) => person.id);
-  const hasBounced = await hasBouncedMail(deps, decision, signers);
+  const hasFailedMail = await loadHasFailedMail(deps, decision, signers);
   const isBlocked = await hasBlockedAwardee(deps, decision);
-  const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasBounced, isBlocked }, now);
+  const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasFailedMail, isBlocked }, now);
   if (refusal) return redirectWith(refusal);
   const mails = await buildSignatureRequestMails(deps, decision, true, `m${version}`);
-  // A reminder that replaces a bounced one does not count again.
+  // A reminder that replaces a failed one does not count again.
   const earlier = listManualReminders(decision);
-  const reminderTimes = [...(hasBounced ? earlier.slice(0, -1) : earlier), now];
+  const reminderTimes = [...(hasFailedMail ? earlier.slice(0, -1) : earlier), now];
   const isSaved = await tryWrite(deps.decisions.save({ ...decision, remindedAt: now, reminderTimes }, mails));
   if (!isSaved) return redirectWith("changed");
   await deps.mailer.sendQueued(...mails);
   return redirectWith("reminded");
 }
 
-/** The board also counts a bounced digest, which is recorded under its recipient. */
-async function hasBouncedMail(
+/** The board also counts a failed digest, which is recorded under its recipient. */
+async function loadHasFailedMail(
   { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
   { id }: Decision,
   signers: readonly string[],
@@ -76,7 +77,7 @@ async function hasBouncedMail(
     mailRecords.listUndelivered(clock.now()),
   ]);
   const mails = [...latestMailPerRecipient(own), ...signers.flatMap((signer) => undelivered.get(signer) ?? [])];
-  return mails.some(({ state, personId }) => state === "bounced" && signers.includes(personId));
+  return mails.some((mail) => hasMailFailed(mail) && signers.includes(mail.personId));
 }
 
 export const handler = page({

@@ -2,14 +2,14 @@ import * as providers from "#functions/adapters/providers.ts";
 import { findDecisionStep } from "#functions/nominations/turn/decision-step.rules.ts";
 import { describeBlockedDecision } from "#functions/nominations/turn/interruption.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { findUnreachedRecipients, latestMailPerRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { findUnreachedRecipients, hasUnsentMail } from "#functions/platform/mails/unreached.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
-import type { Id, Instant } from "#schemas/primitives.ts";
+import type { Id } from "#schemas/primitives.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { decisionLegalStatus, isMiniatureFaithful } from "../archive/legal-status.rules.ts";
@@ -78,12 +78,7 @@ export async function showDecision(
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),
     signer: eligible[0]?.person.name,
-    unreached: listUnreachedNames(decision, mails, signerIds, deps.clock.now()),
-    reminderRefusal: findSignerReminderRefusal(
-      decision,
-      { hasSigner: eligible.length > 0, hasBounced: hasBounced(mails, signerIds), isBlocked },
-      deps.clock.now(),
-    ),
+    ...(await loadMailStatus(deps, decision, mails, { signerIds, isBlocked })),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
     mayCancel: !(viewer && (await findOwnAmendedCase(deps, decision, viewer))),
     notice: chooseNotice(decision, query.get("said")),
@@ -120,15 +115,28 @@ async function composePaper(
 
 type MailRecords = Awaited<ReturnType<ShowDecisionDeps["mailRecords"]["listBySubject"]>>;
 
-/** While the signature is pending, failed emails to former seat holders are irrelevant. */
-function listUnreachedNames({ state }: Decision, mails: MailRecords, signerIds: readonly Id[], now: Instant): string[] {
-  return findUnreachedRecipients(mails, now)
-    .filter(({ personId }) => state !== "waiting" || signerIds.includes(personId))
-    .map(({ name }) => name);
-}
+/** Says whom the decision's emails have not reached, and why the signer cannot be reminded now. */
+async function loadMailStatus(
+  { clock, mailRecords }: ShowDecisionDeps,
+  decision: Decision,
+  mails: MailRecords,
+  { signerIds, isBlocked }: { readonly signerIds: readonly Id[]; readonly isBlocked: boolean },
+) {
+  const now = clock.now();
+  // While the signature is pending, failed emails to former seat holders are irrelevant.
+  const unreached = findUnreachedRecipients(mails, now).filter(
+    ({ personId }) => decision.state !== "waiting" || signerIds.includes(personId),
+  );
+  const hasFailedMail = unreached.some(({ mail }) => mail !== "waiting");
+  const signer = { hasSigner: signerIds.length > 0, hasFailedMail, isBlocked };
+  const refusal = findSignerReminderRefusal(decision, signer, now);
+  if (refusal !== "enough") return { unreached, reminderRefusal: refusal };
 
-const hasBounced = (mails: MailRecords, signerIds: readonly Id[]): boolean =>
-  latestMailPerRecipient(mails).some(({ state, personId }) => state === "bounced" && signerIds.includes(personId));
+  // An automatic reminder may be in a digest, which is recorded under its recipient.
+  const digests = await Promise.all(signerIds.map((id) => mailRecords.listLatestBySubject(id)));
+  const isUnsent = hasUnsentMail([...unreached, ...findUnreachedRecipients(digests.flat(), now)]);
+  return { unreached, reminderRefusal: isUnsent ? ("unsent" as const) : refusal };
+}
 
 const notices: readonly DecisionNotice[] = [
   "before",

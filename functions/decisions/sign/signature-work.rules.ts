@@ -89,11 +89,11 @@ export type SignerReminderRefusal = ReminderRefusal | "onHold";
 
 /**
  * Says why the desk cannot remind the signer now. The pages that offer the button and its handler all ask here. After a
- * bounce a second reminder may go the same day, since the address may be corrected.
+ * bounce a second reminder may go the same day, since the address may be corrected. So may one after an email expired.
  */
 export function findSignerReminderRefusal(
   decision: Decision,
-  { hasSigner, hasBounced, isBlocked }: Readonly<Record<"hasBounced" | "hasSigner" | "isBlocked", boolean>>,
+  { hasSigner, hasFailedMail, isBlocked }: Readonly<Record<"hasFailedMail" | "hasSigner" | "isBlocked", boolean>>,
   now: Instant,
 ): SignerReminderRefusal | undefined {
   if (decision.state !== "waiting") return "changed";
@@ -101,8 +101,8 @@ export function findSignerReminderRefusal(
   if (!hasSigner) return "unheld";
 
   const byHand = listManualReminders(decision);
-  if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasBounced ? undefined : "before";
+  if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasFailedMail ? undefined : "before";
 
   const automatic = countDueReminders(signatureDeadline(decision, now), now);
-  return automatic + byHand.length >= maxReminders && !hasBounced ? "enough" : undefined;
+  return automatic + byHand.length >= maxReminders && !hasFailedMail ? "enough" : undefined;
 }

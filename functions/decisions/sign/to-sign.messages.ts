@@ -13,7 +13,7 @@ export const pendingSignatureMessages = defineMessages({
     since: "Trình ký từ",
     due: "Hạn ký",
     mail: "Thư có đường dẫn",
-    missed: { bounced: "Bị trả lại", waiting: "Chưa gửi được" },
+    missed: { bounced: "Bị trả lại", expired: "Chưa từng được gửi đi", waiting: "Chưa gửi được" },
     ask: "Gửi lại đường dẫn ký cho tôi",
     notices: {
       sent: {
@@ -41,7 +41,7 @@ export const pendingSignatureMessages = defineMessages({
     since: "Sent for signature on",
     due: "Sign by",
     mail: "Email with the link",
-    missed: { bounced: "Bounced", waiting: "Not sent yet" },
+    missed: { bounced: "Bounced", expired: "Never sent", waiting: "Not sent yet" },
     ask: "Email me the link again",
     notices: {
       sent: {

@@ -24,10 +24,10 @@ const kindsShownByRow: ReadonlySet<StallCause["kind"]> = new Set(["no-cluster", 
 export const formatStallSince = ({ since }: StallCause, language: Language): string =>
   stallMessages[language].since(formatShortDate(toLocalDate(since)));
 
-/** Says for each holder without an email whether it bounced or is still being retried. */
+/** Says for each holder without an email whether it bounced, expired or is still being retried. */
 function describeUnreached({ unreached }: Pick<DeskRow, "unreached">, language: Language): readonly string[] {
   const messages = deskMessages[language];
-  return unreached.map(({ name, mail }) => (mail === "bounced" ? messages.bounced : messages.notSent)(name));
+  return unreached.map(({ name, mail }) => messages.mail[mail](name));
 }
 
 /** Returns localised descriptions of the problems that block a row's nomination. */

@@ -1,4 +1,4 @@
-import type { MailRecord } from "#schemas/messaging/mail.ts";
+import { type MailRecord, UnreachedReason } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -6,31 +6,51 @@ import { addSeconds } from "#schemas/values/dates.ts";
 /** How long an email may be queued before pages report it. */
 export const delayedAfterSeconds = 3_600;
 
-/** A recipient whose latest email bounced or has been pending for an hour. */
+/** A recipient whose latest email bounced, expired or has been pending for an hour. */
 export type UnreachedRecipient = {
   readonly personId: string;
   readonly name: string;
-  readonly mail: "bounced" | "waiting";
+  readonly mail: UnreachedReason;
   readonly failure?: MailRecord["failure"];
   /** When the first undelivered email was created. None has been delivered since. */
   readonly since: Instant;
   readonly latestAt: Instant;
 };
 
-type DeliveryStatus = Pick<MailRecord, "at" | "failure" | "name" | "personId" | "state" | "waiting">;
+type DeliveryStatus = Pick<MailRecord, "at" | "failure" | "firstDueAt" | "name" | "personId" | "state" | "waiting">;
+
+type DueTimes = Pick<MailRecord, "at" | "firstDueAt">;
+
+/** Returns when an email should have left, or the first of those that it replaced. */
+export const getDueTime = ({ at, firstDueAt }: DueTimes): Instant => firstDueAt ?? at;
+
+export const isDelayed = (mail: DueTimes, now: Instant): boolean =>
+  addSeconds(getDueTime(mail), delayedAfterSeconds) <= now;
 
 export const latestMailPerRecipient = <Record extends DeliveryStatus>(records: readonly Record[]): Record[] => [
   ...new Map(records.toSorted((a, b) => (a.at < b.at ? -1 : 1)).map((record) => [record.personId, record])).values(),
 ];
 
-/** Returns the recipients whose latest email bounced or has been pending for an hour. */
+/** Returns the recipients whose latest email bounced, expired or has been pending for an hour. */
 export const findUnreachedRecipients = (records: readonly DeliveryStatus[], now: Instant): UnreachedRecipient[] =>
-  latestMailPerRecipient(records).flatMap(({ personId, name, state, at, waiting, failure }): UnreachedRecipient[] => {
+  latestMailPerRecipient(records).flatMap((latest): UnreachedRecipient[] => {
+    const { personId, name, state, at, waiting, failure } = latest;
     const since = firstUndeliveredAt(records.filter((record) => record.personId === personId)) ?? at;
-    if (state === "bounced") return [{ personId, name, mail: "bounced", since, latestAt: at, failure }];
-    const isOverdue = state === "pending" && !waiting?.mayWait && addSeconds(at, delayedAfterSeconds) <= now;
+    if (state === "bounced" || state === "expired")
+      return [{ personId, name, mail: state, since, latestAt: at, failure }];
+    const isOverdue = state === "pending" && !waiting?.mayWait && isDelayed(latest, now);
     return isOverdue ? [{ personId, name, mail: "waiting", since, latestAt: at }] : [];
   });
+
+/** Chooses whom a stall's remedy is about. A bounce comes first, because it does not end with an outage. */
+export function chooseUnreached(unreached: readonly UnreachedRecipient[]): UnreachedRecipient | undefined {
+  const rank = ({ mail }: UnreachedRecipient) => UnreachedReason.options.indexOf(mail);
+  return unreached.toSorted((a, b) => rank(a) - rank(b) || a.since.localeCompare(b.since))[0];
+}
+
+/** Whether an email to one of these people has never left. Their reminders are then not used up, but unsent. */
+export const hasUnsentMail = (unreached: readonly UnreachedRecipient[]): boolean =>
+  unreached.some(({ mail }) => mail !== "bounced");
 
 type Addressee = Pick<Person, "addressChangedAt" | "id">;
 
@@ -51,7 +71,7 @@ function firstUndeliveredAt(records: readonly DeliveryStatus[]): Instant | undef
   const sentTimes = records.flatMap(({ state, at }) => (state === "sent" ? [at] : []));
   const lastSentAt = sentTimes.toSorted().at(-1) ?? "";
   return records
-    .map(({ at }) => at)
-    .filter((at) => at > lastSentAt)
+    .filter(({ at }) => at > lastSentAt)
+    .map(getDueTime)
     .toSorted()[0];
 }

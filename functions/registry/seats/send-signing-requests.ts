@@ -5,7 +5,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Link } from "#schemas/auth/link.ts";
 import type { Decision } from "#schemas/decision.ts";
-import type { Mail } from "#schemas/messaging/mail.ts";
+import { hasMailFailed, type Mail } from "#schemas/messaging/mail.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { signingSeat } from "#schemas/work/obligation.ts";
 
@@ -68,9 +68,7 @@ async function isUnattended(
     deps.mailRecords.listBySubject(decision.id),
   ]);
   const askedIds = eligible.filter(({ person }) => hasLinkAtAddress(person, links)).map(({ person }) => person.id);
-  return !mails.some(
-    ({ kind, personId, state }) => kind === "sign-asked" && state !== "bounced" && askedIds.includes(personId),
-  );
+  return !mails.some((mail) => mail.kind === "sign-asked" && !hasMailFailed(mail) && askedIds.includes(mail.personId));
 }
 
 async function buildRequestMails(

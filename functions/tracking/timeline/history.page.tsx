@@ -3,6 +3,7 @@ import { findReturnStageSeq } from "#functions/nominations/dossier/view/resubmis
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Timeline, type TimelineItem } from "#functions/platform/components/timeline.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { hasMailFailed } from "#schemas/messaging/mail.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { NominationView } from "../status.rules.ts";
@@ -11,15 +12,17 @@ import { buildMailEntries, type NominationTimelineEntry } from "./timeline.rules
 
 const shownDraftEntries = 4;
 
-/** Renders what people did with a nomination and, for the desk, the emails about it. */
+/** Renders what people did with a nomination and, for the desk, the emails about it and to its holders. */
 export function HistoryCard(view: NominationView) {
   const { language } = usePageContext();
-  const { history, mails } = view;
+  const { history, trace } = view;
   if (history.length === 0) return null;
 
   const { folds } = traceMessages[language];
   const items = listHistoryItems(view, language);
-  const bouncedCount = mails.filter(({ state }) => state === "bounced").length;
+  const holderMails = (trace?.holderMails ?? []).flatMap((holder) => holder.mails);
+  const otherMails = holderMails.filter(({ id }) => !view.mails.some((listed) => listed.id === id));
+  const mails = [...view.mails, ...otherMails];
   // The entries before the first submission are folded, because they are many and small: each file, each edit.
   const firstSubmission = history.findLastIndex(({ kind }) => kind === "submitted");
   const shown = firstSubmission === -1 ? shownDraftEntries : firstSubmission + 1;
@@ -34,7 +37,10 @@ export function HistoryCard(view: NominationView) {
         </Fold>
       )}
       {mails.length > 0 && (
-        <Fold title={folds.mails} result={folds.mailCount(mails.length, bouncedCount)}>
+        <Fold
+          title={otherMails.length > 0 ? folds.mailsWithHolder : folds.mails}
+          result={folds.mailCount(mails.length, mails.filter(hasMailFailed).length)}
+        >
           <Timeline items={buildMailEntries(mails, language).map(toTimelineItem)} />
         </Fold>
       )}

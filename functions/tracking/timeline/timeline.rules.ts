@@ -8,6 +8,7 @@ import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { SubmissionKind } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate, startOfDay } from "#schemas/values/dates.ts";
+import type { ListedMail } from "../trace/holder-mails.rules.ts";
 import { listEventLines, listFreezeLines, type TimelineNames } from "./event-lines.rules.ts";
 import { timelineMessages } from "./timeline.messages.ts";
 
@@ -85,13 +86,13 @@ const routineKinds: ReadonlySet<NominationEvent["kind"]> = new Set([
 /** Checks whether an event belongs in the history that people read. */
 export const isHistory = ({ kind }: NominationEvent): boolean => !routineKinds.has(kind);
 
-/** Formats a nomination's emails, newest first. */
+/** Formats a nomination's emails, dated by their sending, newest first. */
 export const buildMailEntries = (
-  mails: readonly MailRecord[],
+  mails: readonly ListedMail[],
   language: Language,
 ): readonly NominationTimelineEntry[] =>
   mails
-    .map((mail) => mailEntry(mail, language))
+    .map((mail) => mailEntry({ ...mail, at: mail.sentAt ?? mail.at }, language))
     .toSorted((a, b) => b.at.localeCompare(a.at))
     .map(withoutSecretTime);
 
@@ -104,13 +105,15 @@ const eventEntry = (event: NominationEvent, names: TimelineNames, language: Lang
   lines: listEventLines(event, names, language),
 });
 
-function mailEntry({ at, kind, subject, name, state }: MailRecord, language: Language): NominationTimelineEntry {
+function mailEntry({ at, kind, subject, name, state }: ListedMail, language: Language): NominationTimelineEntry {
   const messages = timelineMessages[language];
   return {
     at,
     ...(kind === "council-asked" && { isDayOnly: true }),
     title: messages.mailTo(name),
-    lines: [messages.mail(subject, messages.mailStates[state])],
+    lines: [
+      messages.mail(subject ?? (kind === "daily" ? messages.digest : messages.reminder), messages.mailStates[state]),
+    ],
   };
 }
 

@@ -20,6 +20,8 @@ import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import type { NominationStatus } from "../status.rules.ts";
+import { dropReached } from "./holder-mails.rules.ts";
+import { loadHolderMails } from "./load-holder-mails.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
 
 type TraceDeps = WaitDeps & Pick<Deps, "stalls">;
@@ -48,7 +50,13 @@ export async function loadTrace(
   ]);
   if (!loaded?.turn) return undefined;
 
-  const wait = { ...loaded, events: status.events, stall: findCurrentStall(desk?.stalls ?? [], nomination) };
+  const holderMails = isDesk ? await loadHolderMails(deps, loaded) : [];
+  const wait = {
+    ...loaded,
+    unreached: dropReached(loaded, holderMails),
+    events: status.events,
+    stall: findCurrentStall(desk?.stalls ?? [], nomination),
+  };
   const stall = detectStall(wait, now);
   const judge = await loadJudge(deps, viewer);
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
@@ -67,6 +75,7 @@ export async function loadTrace(
     isHolder,
     awaitsStandIn: wait.awaitsStandIn,
     remindedAt,
+    holderMails,
     mailAt: isHolder ? undefined : await findFirstMailTime(deps, wait, remindedAt),
     stall,
     missedVote,

@@ -30,6 +30,16 @@ export const traceMessages = defineMessages({
       "vote-ended": "phải chờ phiên trước kết thúc",
       "vote-undecided": "phiên chưa quyết định gì về hồ sơ",
     },
+    lastMail: {
+      label: "Thư gần nhất",
+      none: "Chưa có thư nào từ khi nhận việc này",
+      sending: "Đang gửi",
+      sent: (day: string) => `Đã gửi ngày ${day}`,
+      sentLate: (day: string, due: string) => `Đã gửi ngày ${day}, lẽ ra phải gửi từ ${due}`,
+      waiting: (due: string) => `Chưa đi được, còn chờ ở phía hệ thống từ ${due}`,
+      expired: (due: string) => `Chưa từng được gửi đi, lẽ ra phải gửi từ ${due}`,
+      bounced: (day: string) => `Gửi ngày ${day}, bị trả lại`,
+    },
     reminded: "Đã nhắc riêng",
     mailAt: (day: string) =>
       `Thư báo cho người xử lý sẽ được gửi vào sáng ${day}, vì mỗi ngày chỉ có một thư báo việc, trong giờ làm việc.`,
@@ -55,7 +65,8 @@ export const traceMessages = defineMessages({
       open: (count: number, open: number): string =>
         count === 0 ? "Chưa có" : `${count} mục, ${open} chưa có trả lời`,
       mails: "Thư về hồ sơ này",
-      mailCount: (count: number, bounced: number) => `${count} thư${bounced > 0 ? `, ${bounced} không tới nơi` : ""}`,
+      mailsWithHolder: "Thư về hồ sơ này và thư gửi người đang giữ",
+      mailCount: (count: number, failed: number) => `${count} thư${failed > 0 ? `, ${failed} không tới nơi` : ""}`,
     },
   },
   en: {
@@ -85,6 +96,16 @@ export const traceMessages = defineMessages({
       "vote-ended": "had to wait for an earlier vote to end",
       "vote-undecided": "vote inconclusive",
     },
+    lastMail: {
+      label: "Last email",
+      none: "None since this work arrived",
+      sending: "Being sent",
+      sent: (day) => `Left on ${day}`,
+      sentLate: (day, due) => `Left on ${day}, but should have left on ${due}`,
+      waiting: (due) => `Has been waiting on our side since ${due}`,
+      expired: (due) => `Never left, but should have on ${due}`,
+      bounced: (day) => `Left on ${day}, and bounced`,
+    },
     reminded: "Reminded by hand",
     mailAt: (day) =>
       `The person who acts next will be emailed on the morning of ${day}. Work is announced in one email a day, in working hours.`,
@@ -108,7 +129,8 @@ export const traceMessages = defineMessages({
       opinions: "Questions and opinions",
       open: (count, open) => (count === 0 ? "None yet" : `${count} in all, ${open} unanswered`),
       mails: "Emails about it",
-      mailCount: (count, bounced) => `${count} in all${bounced > 0 ? `, ${bounced} not delivered` : ""}`,
+      mailsWithHolder: "Emails about it, and to its holder",
+      mailCount: (count, failed) => `${count} in all${failed > 0 ? `, ${failed} not delivered` : ""}`,
     },
   },
 });

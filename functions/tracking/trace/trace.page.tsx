@@ -21,6 +21,7 @@ import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/da
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
 import type { NominationView } from "../status.rules.ts";
+import { describeLastMail } from "./holder-mails.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
 import { describeWait, type HolderContact, isAlarming, type Trace } from "./trace.rules.ts";
 
@@ -145,9 +146,18 @@ function listStageRows(view: TracedView, language: Language): SummaryRow[] {
     { label: messages.stage, value: formatStage(nomination, language) },
     { label: messages.since, value: formatLongDate(toLocalDate(since), language) },
     ...(deadline ? listDeadlineRows(deadline, view, language) : []),
+    ...listLastMailRows(view, language),
     ...(remindedAt === undefined ? [] : [{ label: messages.reminded, value: shortDay(remindedAt) }]),
     ...(deadline && mayPassOn(trace) ? listTakeOverRows(deadline, now, language) : []),
   ];
+}
+
+function listLastMailRows({ trace: { holderMails, people }, now }: TracedView, language: Language): SummaryRow[] {
+  const lines = holderMails.map((holder) => {
+    const text = describeLastMail(holder, now, language);
+    return people.length > 1 ? `${holder.name}: ${text}` : text;
+  });
+  return lines.length > 0 ? [{ label: traceMessages[language].lastMail.label, value: lines.join("\n") }] : [];
 }
 
 function formatStage(nomination: Nomination, language: Language): string | undefined {

@@ -7,6 +7,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
+import type { HolderMails } from "./holder-mails.rules.ts";
 
 /** A person who holds a nomination. The contact details are set only for an entitled viewer. */
 export type HolderContact = {
@@ -28,6 +29,8 @@ export type Trace = Turn & {
   readonly awaitsStandIn: boolean | undefined;
   /** When the desk last sent a reminder by hand. */
   readonly remindedAt: Instant | undefined;
+  /** Empty unless the viewer is on the desk. */
+  readonly holderMails: readonly HolderMails[];
   /** When the daily digest will tell the holder, if nothing has yet. */
   readonly mailAt: Instant | undefined;
   readonly stall: Stall | undefined;

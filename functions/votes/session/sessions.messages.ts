@@ -44,7 +44,8 @@ export const sessionMessages = defineMessages({
       turnoutOf: (cast: number, members: number) => `${cast} trên ${members}`,
       unreached: {
         title: (names: string) => `Thư chưa tới: ${names}`,
-        open: `Những người này có thể chưa bỏ phiếu được. Xin hỏi lại địa chỉ thư của họ, báo người quản trị sửa địa chỉ hoặc chuyển vai trò nếu cần, rồi gửi lại thư mời. Nếu đến giờ đóng mà thư mời vẫn chưa tới, phiên tự gia hạn ${sessionRules.autoExtensionWorkingDays} ngày làm việc, nhiều nhất ${sessionRules.maxAutoExtensions} lần một vòng.`,
+        open: "Những người này có thể chưa bỏ phiếu được. Xin hỏi lại địa chỉ thư của họ, báo người quản trị sửa địa chỉ hoặc chuyển vai trò nếu cần, rồi gửi lại thư mời.",
+        extension: `Nếu đến giờ đóng mà thư mời vẫn chưa tới, phiên tự gia hạn ${sessionRules.autoExtensionWorkingDays} ngày làm việc, nhiều nhất ${sessionRules.maxAutoExtensions} lần một vòng.`,
         tied: "Phiên đang chờ quyết định vì có hồ sơ xếp ngang nhau. Xin hỏi lại địa chỉ thư, rồi báo người quản trị sửa địa chỉ hoặc chuyển vai trò; thư mời kế tiếp tự gửi tới địa chỉ mới.",
         over: "Những người này chưa nhận được thư báo về phiên. Xin báo cho họ bằng cách khác, và báo người quản trị sửa địa chỉ.",
         again: "Gửi lại thư mời",
@@ -146,7 +147,8 @@ export const sessionMessages = defineMessages({
       turnoutOf: (cast: number, members: number) => `${cast} of ${members}`,
       unreached: {
         title: (names: string) => `Emails could not be delivered to: ${names}`,
-        open: `These people may have been unable to vote. Ask for the correct address, have an administrator correct it or hand over the role if needed, then send the invitation again. If it has still not arrived by the closing time, the session is extended automatically by ${sessionRules.autoExtensionWorkingDays} working days, at most ${sessionRules.maxAutoExtensions} times per round.`,
+        open: "These people may have been unable to vote. Ask for the correct address, have an administrator correct it or hand over the role if needed, then send the invitation again.",
+        extension: `If the invitation has still not arrived by the closing time, the session is extended automatically by ${sessionRules.autoExtensionWorkingDays} working days, at most ${sessionRules.maxAutoExtensions} times per round.`,
         tied: "The session is waiting for a tie to be broken. Ask for the correct address, then have an administrator correct it or hand over the role. The next email is sent to the new address automatically.",
         over: "These people have not been notified about the session. Please contact them another way, and have an administrator correct the address.",
         again: "Send the invitation again",

@@ -1,7 +1,11 @@
-import { latestMailPerRecipient, findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
+import {
+  latestMailPerRecipient,
+  findUnreachedRecipients,
+  type UnreachedRecipient,
+} from "#functions/platform/mails/unreached.rules.ts";
 import type { Mandate } from "#schemas/ballots/ballot-box.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
-import type { MailKind, MailRecord } from "#schemas/messaging/mail.ts";
+import { hasMailFailed, type MailKind, type MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
@@ -10,19 +14,19 @@ import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { roundQuorum } from "../results/thresholds.rules.ts";
 
 /**
- * Returns the names of the people whose latest email about a session was not delivered, except those who have handed
+ * Returns the people whose latest email about a session was not delivered, except those who have handed
  * over their seat.
  */
-export function listUnreachedNames(
+export function listUnreachedOfSession(
   { passed = [] }: Pick<SessionSummary, "passed">,
   records: Parameters<typeof findUnreachedRecipients>[0],
   now: Instant,
-): string[] {
+): UnreachedRecipient[] {
   const holders = new Map(passed.map(({ memberId, personId }) => [memberId, personId]));
   const currentHolderIds = new Set(holders.values());
-  return findUnreachedRecipients(records, now)
-    .filter(({ personId }) => !holders.has(personId) || currentHolderIds.has(personId))
-    .map(({ name }) => name);
+  return findUnreachedRecipients(records, now).filter(
+    ({ personId }) => !holders.has(personId) || currentHolderIds.has(personId),
+  );
 }
 
 /** A person who votes in the current round, as a member or as a deputy. */
@@ -45,7 +49,7 @@ export function listUnreachedVoters(
     ({ at, kind }) => invitationKinds.has(kind) && at >= addSeconds(roundStartedAt, -60),
   );
   const latest = latestMailPerRecipient(
-    invitationRecords.filter(({ state }) => state === "sent" || state === "bounced"),
+    invitationRecords.filter((record) => record.state === "sent" || hasMailFailed(record)),
   );
   const arrivedInTime = ({ state, kind, at, sentAt = at }: MailRecord): boolean => {
     const expectedAt = kind === "ballot-asked" ? roundStartedAt : at;

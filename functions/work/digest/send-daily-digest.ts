@@ -1,6 +1,7 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
@@ -9,13 +10,27 @@ import type { Party } from "#schemas/work/obligation.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./daily-digest.mails.ts";
-import { isNews, type LastDailyDigest, listRecentNews, selectDailyDigest } from "./daily-digest.rules.ts";
+import {
+  type DailyDigest,
+  isNews,
+  type LastDailyDigest,
+  listRecentNews,
+  selectDailyDigest,
+} from "./daily-digest.rules.ts";
 import { selectOutdatedNews } from "./outdated-news.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
 
 /** How far back to look for the previous digest. Longer than the longest holiday, Tết. */
 const lookBackDays = 14;
+
+type EarlierDigests = {
+  /** The newest, or else the start of the look-back period. */
+  readonly last: LastDailyDigest;
+  readonly unsent: readonly Mail[];
+};
+
+const noEarlierDigests: EarlierDigests = { last: { at: "" }, unsent: [] };
 
 /**
  * Sends the daily digest to each holder of a seat who has news, and returns the number sent. Outside working hours it
@@ -79,9 +94,9 @@ async function sendDailyDigestsOnce(
     people.filter(({ id }) => !notifiedIds.has(id)),
     async (person) => {
       if (isOutOfTime?.()) return false;
-      const last = await findLastDailyDigest(deps, person.id, clock.now());
-      const hasNews = newsTimes?.some((time) => isNews(time, last)) ?? true;
-      return hasNews && sendDailyDigest(deps, person, last, dailyDigestId(person.id, today));
+      const earlier = await loadEarlierDigests(deps, person.id, clock.now());
+      const hasNews = newsTimes?.some((time) => isNews(time, earlier.last)) ?? true;
+      return hasNews && sendDailyDigest(deps, person, earlier, dailyDigestId(person.id, today));
     },
   );
   return results.filter(Boolean).length;
@@ -109,7 +124,7 @@ export async function findNextDigestTime(
  */
 export function sendDailyDigestNow(deps: DailyDigestDeps, to: Person, occasion?: string): Promise<boolean> {
   const todaysId = dailyDigestId(to.id, toLocalDate(deps.clock.now()));
-  return sendDailyDigest(deps, to, { at: "" }, occasion === undefined ? todaysId : `${todaysId}-${occasion}`);
+  return sendDailyDigest(deps, to, noEarlierDigests, occasion === undefined ? todaysId : `${todaysId}-${occasion}`);
 }
 
 /** Sends a person all their pending work, unless a digest has left since their address changed. Idempotent. */
@@ -121,10 +136,15 @@ export async function sendDailyDigestToNewAddress(deps: DailyDigestDeps, to: Per
 
   const digests = await deps.mailRecords.findMany([id, dailyDigestId(to.id, toLocalDate(now))]);
   const isSent = digests.some((digest) => digest.id === id || digest.at > addressChangedAt);
-  if (!isSent) await sendDailyDigest(deps, to, { at: "" }, id);
+  if (!isSent) await sendDailyDigest(deps, to, noEarlierDigests, id);
 }
 
-async function sendDailyDigest(deps: DailyDigestDeps, to: Person, last: LastDailyDigest, id: string): Promise<boolean> {
+async function sendDailyDigest(
+  deps: DailyDigestDeps,
+  to: Person,
+  { last, unsent }: EarlierDigests,
+  id: string,
+): Promise<boolean> {
   const { clock, mailer, mailRecords, publicUrl, registry } = deps;
   const now = clock.now();
   const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
@@ -134,20 +154,34 @@ async function sendDailyDigest(deps: DailyDigestDeps, to: Person, last: LastDail
   ]);
   const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld, rows);
   if (outdated.length > 0) await mailer.dropHeld(outdated);
-  const held = allHeld.filter((one) => !outdated.includes(one));
-  const mail = buildDailyDigestMail({ id, to, publicUrl, now }, selectDailyDigest(rows, last, now), held);
+  const digest = selectDailyDigest(rows, last, now);
+  const toldIds = collectQueuedNoticeIds(unsent, digest);
+  const held = allHeld.filter((one) => !outdated.includes(one) && !toldIds.has(one.id));
+  const mail = buildDailyDigestMail({ id, to, publicUrl, now }, digest, held);
   if (mail) await mailer.send({ ...mail, heldIds: held.map(({ id }) => id), recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
 }
 
-/** Returns a person's last digest before today, or the start of the look-back period. */
-async function findLastDailyDigest(
+/**
+ * Collects the held emails that an unsent digest already tells, so that an outage does not repeat them for each of its
+ * days. A digest with a link to the reviews replaces an earlier one with such a link, and so must tell them again.
+ */
+function collectQueuedNoticeIds(unsent: readonly Mail[], next: DailyDigest | undefined): ReadonlySet<string> {
+  const hasLink = next !== undefined && next.reviews.length > 0;
+  return new Set(unsent.filter(({ link }) => !link || !hasLink).flatMap(({ heldIds = [] }) => heldIds));
+}
+
+/** Loads what a person's digests before today have told, or are still to tell. */
+async function loadEarlierDigests(
   { mailRecords }: Pick<Deps, "mailRecords">,
   personId: string,
   now: Instant,
-): Promise<LastDailyDigest> {
+): Promise<EarlierDigests> {
   const days = Array.from({ length: lookBackDays }, (_, index) => toLocalDate(addSeconds(now, -(index + 1) * 86_400)));
   const records = await mailRecords.findMany(days.map((day) => dailyDigestId(personId, day)));
   const [newest] = records.toSorted((a, b) => (a.at > b.at ? -1 : 1));
-  return newest ?? { at: addSeconds(now, -lookBackDays * 86_400) };
+  return {
+    last: newest ?? { at: addSeconds(now, -lookBackDays * 86_400) },
+    unsent: records.flatMap(({ waiting }) => waiting ?? []),
+  };
 }

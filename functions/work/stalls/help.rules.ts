@@ -4,7 +4,7 @@ import {
   type SignerReminderRefusal,
 } from "#functions/decisions/sign/signature-work.rules.ts";
 import { canReassignStage, nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { areAllBouncing } from "#functions/platform/mails/unreached.rules.ts";
+import { areAllBouncing, hasUnsentMail, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
@@ -93,11 +93,21 @@ function listPossibleRemedies(facts: HelpFacts): readonly Remedy[] {
 
   const isOpen = work !== undefined && work.blockedBy !== "hold";
   const nextSteps = isOpen ? withoutOwnReminder(facts, listNextSteps(facts, work)) : [];
-  const steps = areAllBouncing(wait.eligible, wait.unreached)
-    ? nextSteps.filter(({ name }) => name !== "remind")
-    : nextSteps;
+  const steps = dropMisleadingSteps(nextSteps, wait.eligible, wait.unreached);
   const handOvers = isOpen ? listHandOvers(facts, work) : [];
   return stall ? listRemedies({ stall, seat, wait, steps, handOvers, now }) : [...steps, ...handOvers];
+}
+
+/** Drops a reminder that would only bounce again, and the note that reminders are used up while one has not left. */
+export function dropMisleadingSteps(
+  steps: readonly HelpAction[],
+  people: Parameters<typeof areAllBouncing>[0],
+  unreached: readonly UnreachedRecipient[],
+): HelpAction[] {
+  return steps.filter(({ name }) => {
+    if (name === "remind") return !areAllBouncing(people, unreached);
+    return name !== "phone" || !hasUnsentMail(unreached);
+  });
 }
 
 /** A note is text that takes the place of the reminder's button. */
@@ -165,7 +175,7 @@ function offerStageReminder({ wait, stall, queueHead, returnTo, now }: HelpFacts
 function listSignatureSteps({ wait, stall, now }: HelpFacts, decision: Decision): HelpAction[] {
   const signer = {
     hasSigner: wait.eligible.length > 0,
-    hasBounced: wait.unreached.some(({ mail }) => mail === "bounced"),
+    hasFailedMail: wait.unreached.some(({ mail }) => mail !== "waiting"),
     // This nomination is not on hold, and the other awardees are not read here. The handler checks them all.
     isBlocked: false,
   };

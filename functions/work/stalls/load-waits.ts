@@ -2,6 +2,7 @@ import { isStandInAwaited } from "#functions/decisions/sign/signature-work.rules
 import { votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { loadNamedInterruption } from "#functions/nominations/turn/load-named.ts";
 import { findStageTurn, findTurn, listPossibleSeats } from "#functions/nominations/turn/turn.rules.ts";
+import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
@@ -80,6 +81,7 @@ export async function loadWaits<Item extends ListedNomination>(
       eligible: eligible.map(({ person }) => person),
       awaitsStandIn: unsigned && eligible.some(({ role }) => isStandInAwaited(role, unsigned, now)),
       unreached: findUnreachedHolders(dossier.nomination, ids, undelivered, now),
+      unreachedVoters: findUnreachedRecipients((turn?.session && undelivered?.get(turn.session.id)) ?? [], now),
       isRemindedToday: eligible.length > 0 && eligible.every(({ person }) => remindedIds.has(person.id)),
     };
   });

@@ -37,7 +37,7 @@ export type Remedy = HelpAction & {
 };
 
 type RemedyFacts = {
-  readonly stall: Pick<Stall, "hasOtherSeat" | "kind" | "personId" | "sessionId">;
+  readonly stall: Pick<Stall, "hasOtherSeat" | "kind" | "mail" | "personId" | "sessionId">;
   readonly seat: Seat | undefined;
   /** Absent if the stall is that of all that a seat holds. */
   readonly wait?: DossierWait;
@@ -49,6 +49,12 @@ type RemedyFacts = {
 };
 
 const chase = ({ steps = [], handOvers = [] }: RemedyFacts): Remedy[] => [...steps, ...handOvers];
+
+/** A reminder would reach only the other holders, or wait like the email before it. */
+const handOver = ({ steps = [], handOvers = [] }: RemedyFacts): Remedy[] => [
+  ...handOvers,
+  ...steps.map((step) => (step.name === "remind" ? { ...step, isPlain: true } : step)),
+];
 
 /** Each kind's remedies, the most helpful first. */
 const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
@@ -74,13 +80,12 @@ const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
     facts.wait?.work?.kind === "sign"
       ? [...offerStandIn(facts.seat), ...(facts.steps ?? [])]
       : [...appointSecondReviewer(facts), ...chase(facts)],
+  // The outage in which an email expired may be over, so a reminder can leave.
   unreached: (facts) => [
-    ...correctAddress(facts),
-    ...(facts.handOvers ?? []),
-    // A reminder would reach only the other holders, or wait like the email before it.
-    ...(facts.steps ?? []).map((step) => (step.name === "remind" ? { ...step, isPlain: true } : step)),
+    ...reachRecipient(facts),
+    ...(facts.stall.mail === "expired" ? chase(facts) : handOver(facts)),
   ],
-  short: (facts) => [...correctAddress(facts), ...extendSession(facts)],
+  short: (facts) => [...reachRecipient(facts), ...extendSession(facts)],
   undecided: chase,
   // A silent province's own season never passes to the national desk.
   overdue: (facts) => (isInProvince(facts) ? chaseSilentReviewer(facts) : [...chase(facts), ...offerCouncilDay(facts)]),
@@ -93,13 +98,12 @@ export const listRemedies = (facts: RemedyFacts): Remedy[] => remediesByKind[fac
 /** The holder's own delays, of which the reminders take care. */
 const delays: ReadonlySet<StallKind> = new Set(["overdue", "begun", "asked"]);
 
-/** Whether a stall lasts until an administrator acts. An email that only waits may yet arrive. */
+/** Whether a stall lasts until an administrator acts. An email that never left is the operator's to mend. */
 export function needsAdministrator(
   { stall, wait }: { readonly stall: Stall; readonly wait: DossierWait },
   { hasDesk, now }: { readonly hasDesk: boolean; readonly now: Instant },
 ): boolean {
-  const hasBounced = stall.kind === "short" ? stall.hasBounced : wait.unreached.some(({ mail }) => mail === "bounced");
-  if (delays.has(stall.kind) || (stall.personId !== undefined && !hasBounced)) return false;
+  if (delays.has(stall.kind) || (stall.personId !== undefined && stall.mail !== "bounced")) return false;
   return !hasDesk || listRemedies({ stall, seat: wait.seat, wait, now })[0]?.isForAdministrators === true;
 }
 
@@ -206,6 +210,14 @@ function bringShareInReach(facts: RemedyFacts): Remedy[] {
   const regulation: Remedy = { name: "regulation", href: routes.newRegulation() };
   const voter = addVoter(facts);
   return voter.name === "appointVoter" ? [voter, regulation] : [regulation];
+}
+
+/** Only a bounce suggests that the address is wrong. */
+function reachRecipient(facts: RemedyFacts): Remedy[] {
+  const { mail } = facts.stall;
+  if (mail === "bounced") return correctAddress(facts);
+  if (mail === undefined) return [{ name: "phoneUnreached" }];
+  return [{ name: mail === "waiting" ? "mailWaits" : "mailExpired" }];
 }
 
 function correctAddress({ stall, seat }: RemedyFacts): Remedy[] {

@@ -132,7 +132,7 @@ async function loadAdriftStall({ nominations }: RecorderDeps, { nomination, stag
 async function loadSessionsBelowQuorum(
   { mailRecords, sessions }: Pick<Deps, "mailRecords" | "sessions">,
   open: readonly SessionSummary[],
-): Promise<ReadonlyMap<string, Pick<Stall, "hasBounced" | "names" | "personId" | "sessionId">>> {
+): Promise<ReadonlyMap<string, Pick<Stall, "names" | "personId" | "sessionId">>> {
   const found = await mapInBatches(open, async ({ id }) => {
     const [session, records] = await Promise.all([sessions.find(id), mailRecords.listBySubject(id)]);
     const unreached = session ? listUnreachedBlockingQuorum(session, records) : [];
@@ -142,7 +142,6 @@ async function loadSessionsBelowQuorum(
       names: unreached.map(({ name }) => name),
       personId: first.personId,
       sessionId: id,
-      ...(records.some(({ state }) => state === "bounced") && { hasBounced: true as const }),
     };
     return session.candidates.map(({ nominationId }) => [nominationId, details] as const);
   });

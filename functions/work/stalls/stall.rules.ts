@@ -1,7 +1,11 @@
 import { isCouncilRequest } from "#functions/nominations/questions/council-requests.rules.ts";
 import { findUnansweredQuestions } from "#functions/nominations/questions/offices.rules.ts";
 import type { Turn } from "#functions/nominations/turn/turn.rules.ts";
-import { findUnreachedRecipients, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import {
+  chooseUnreached,
+  findUnreachedRecipients,
+  type UnreachedRecipient,
+} from "#functions/platform/mails/unreached.rules.ts";
 import { countMissingVoters } from "#functions/votes/session/open/opening-work.rules.ts";
 import { isLate, isPaused, type NamedPerson, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { EventKind } from "#schemas/nominations/event.ts";
@@ -92,6 +96,8 @@ export type DossierWait<Item extends ListedNomination = ListedNomination> = Doss
   /** One of them is a stand-in who still has time to sign. */
   readonly awaitsStandIn?: boolean | undefined;
   readonly unreached: readonly UnreachedRecipient[];
+  /** Those whom an email of its unfinished vote has not reached. */
+  readonly unreachedVoters?: readonly UnreachedRecipient[];
   /** Only the latest undelivered emails were read, so `unreached` may lack someone. */
   readonly areMailsCut?: boolean | undefined;
   /** They have all had the desk's one reminder of the day. */
@@ -178,7 +184,14 @@ function detectObstacle(wait: DossierWait, work: Work, now: Instant): Stall | un
   if (areAllRecused(wait)) return buildStall(nomination, "recused", since);
 
   const lacksQuorum = work.blockedBy === "session" && recorded?.kind === "short";
-  return lacksQuorum ? recorded : undefined;
+  return lacksQuorum ? explainShortfall(recorded, wait) : undefined;
+}
+
+/** Adds why the voters were not reached, as their emails show it now. */
+function explainShortfall(stall: Stall, { unreachedVoters = [], areMailsCut }: DossierWait): Stall {
+  const chosen = chooseUnreached(unreachedVoters.filter(({ name }) => stall.names.includes(name)));
+  if (chosen) return { ...stall, personId: chosen.personId, mail: chosen.mail };
+  return areMailsCut ? stall : { ...stall, mail: undefined };
 }
 
 function detectUnreachedHolder({
@@ -187,12 +200,14 @@ function detectUnreachedHolder({
   areMailsCut,
   stall: recorded,
 }: DossierWait): Stall | undefined {
-  const [first] = unreached.toSorted((a, b) => a.since.localeCompare(b.since));
-  if (!first) return areMailsCut && recorded?.kind === "unreached" ? recorded : undefined;
+  const chosen = chooseUnreached(unreached);
+  if (!chosen) return areMailsCut && recorded?.kind === "unreached" ? recorded : undefined;
 
+  const { personId, mail } = chosen;
+  const [since = chosen.since] = unreached.map((one) => one.since).toSorted();
   const names = unreached.map(({ name }) => name);
-  const hasOtherSeat = recorded?.personId === first.personId ? recorded.hasOtherSeat : undefined;
-  return buildStall(nomination, "unreached", first.since, { names, personId: first.personId, hasOtherSeat });
+  const hasOtherSeat = recorded?.personId === personId ? recorded.hasOtherSeat : undefined;
+  return buildStall(nomination, "unreached", since, { names, personId, mail, hasOtherSeat });
 }
 
 /** Detects the stalls of work that has reached a holder who may do it. */

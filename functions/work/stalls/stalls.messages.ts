@@ -1,4 +1,5 @@
 import type { Turn } from "#functions/nominations/turn/turn.rules.ts";
+import { unsentMessages } from "#functions/platform/mails/unsent.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -71,6 +72,9 @@ export const stallMessages = defineMessages({
       appointSecond: "Ghi thêm người thẩm định",
       appointBy: "Người quản trị danh bạ ghi được người phụ trách.",
       phone: "Đã hết lượt nhắc qua thư; xin gọi điện.",
+      phoneUnreached: "Xin gọi điện cho người chưa nhận được thư.",
+      mailWaits: unsentMessages.vi.waiting,
+      mailExpired: unsentMessages.vi.expired,
       remindedToday: "Hôm nay đã nhắc rồi.",
       standIn: "Cử người làm thay",
       standInBy: "Người quản trị danh bạ cử được người ký thay.",
@@ -172,6 +176,9 @@ export const stallMessages = defineMessages({
       appointSecond: "Appoint another reviewer",
       appointBy: "An administrator can appoint someone.",
       phone: "The email reminders are used up; please phone.",
+      phoneUnreached: "Please phone those whom the email has not reached.",
+      mailWaits: unsentMessages.en.waiting,
+      mailExpired: unsentMessages.en.expired,
       remindedToday: "A reminder was sent today.",
       standIn: "Name a stand-in",
       standInBy: "An administrator can name another signer.",

@@ -23,6 +23,7 @@ const unreachedNames = (...records: readonly MailRecord[]) =>
 describe("a member counts as unreached", () => {
   it.each([
     ["when their invitation bounced", { state: "bounced" }],
+    ["when their invitation expired unsent", { state: "expired" }],
     ["when their invitation is still pending", { state: "pending" }],
     ["when their invitation was delayed until the last day", { sentAt: "2022-10-16T08:00:00.000Z" }],
     [
@@ -31,6 +32,12 @@ describe("a member counts as unreached", () => {
     ],
   ] as const)("%s", (_who, record) => {
     expect(unreachedNames(invitation(record))).toEqual(["Ủy viên 1"]);
+  });
+
+  it("when the link that followed their invitation expired unsent", () => {
+    const next = { id: "ballot-extended-1", kind: "ballot-extended", state: "expired" } as const;
+    const at = "2022-10-15T01:00:00.000Z";
+    expect(unreachedNames(invitation({ sentAt: opened }), invitation({ ...next, at }))).toEqual(["Ủy viên 1"]);
   });
 
   it("when they were never invited", () => {

@@ -1,11 +1,10 @@
-import type * as z from "zod";
-import { delayedAfterSeconds } from "#functions/platform/mails/unreached.rules.ts";
+import * as z from "zod";
+import { isDelayed } from "#functions/platform/mails/unreached.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { MailRecordStore, UndeliveredMails } from "#functions/ports/mail.ts";
 import type { Page } from "#functions/ports/paging.ts";
-import { MailRecord, unindexedMailKinds } from "#schemas/messaging/mail.ts";
+import { hasMailFailed, MailRecord, unindexedMailKinds } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
 import { undeliveredQuery } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
@@ -19,11 +18,18 @@ const UndeliveredRow = MailRecord.pick({
   name: true,
   about: true,
   at: true,
+  firstDueAt: true,
   state: true,
   failure: true,
 });
 type UndeliveredRow = z.infer<typeof UndeliveredRow>;
 const undeliveredFields = Object.keys(UndeliveredRow.shape);
+/** Only an email that is still queued has the key of its queue. */
+const LatestRow = UndeliveredRow.extend({
+  subject: MailRecord.shape.subject,
+  sentAt: MailRecord.shape.sentAt,
+  duePK: z.string().optional(),
+});
 const QueuedRow = MailRecord.pick({ at: true }).partial();
 const RecipientRow = MailRecord.pick({ personId: true });
 
@@ -32,11 +38,22 @@ const maxQueuedMails = 50;
 /** Only an outage delays more than the first page. */
 const backlogPerPage = 500;
 const undeliveredPerPage = 100;
+const maxLatestMails = 20;
 /** A queued digest's item holds their ids, of up to 120 bytes each, in its 400 KB. The next digest tells of any more. */
 const maxHeldMails = 2_500;
 
 export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   listBySubject: createListBySubject(table),
+  listLatestBySubject: async (subjectId) => {
+    const { items } = await table.queryLagging(LatestRow, {
+      index: "byPlace",
+      partition: indexPartitions.placeOfMailAbout(subjectId),
+      projection: Object.keys(LatestRow.shape),
+      newestFirst: true,
+      limit: maxLatestMails,
+    });
+    return items.filter(({ duePK }) => duePK !== indexPartitions.dueOf("NEWS"));
+  },
   listUndelivered: async (now) => {
     const [undelivered, late] = await Promise.all([
       table.queryAllLagging(UndeliveredRow, undeliveredQuery),
@@ -61,7 +78,7 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   },
   resolveBounces: async (recipientId) => {
     const undelivered = (await table.queryAllLagging(UndeliveredRow, undeliveredQuery)).filter(
-      ({ state, personId }) => state === "bounced" && (recipientId === undefined || personId === recipientId),
+      (mail) => hasMailFailed(mail) && (recipientId === undefined || mail.personId === recipientId),
     );
     const resolvedKeys = await mapInBatches(undelivered, async ({ id, personId, about, at }) => {
       const later = await mapInBatches([...about, personId], (subjectId) => createListBySubject(table)(subjectId));
@@ -151,6 +168,6 @@ async function listDelayed(table: WorkTable, now: Instant, cursor?: string, limi
     limit,
     cursor,
   });
-  const late = items.filter(({ at }) => addSeconds(at, delayedAfterSeconds) <= now);
+  const late = items.filter((mail) => isDelayed(mail, now));
   return { items: late, ...(next !== undefined && late.length === items.length && { next }) };
 }

@@ -1,7 +1,7 @@
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
-import { isNoticeToFormerAddress, type Mail, MailRecord } from "#schemas/messaging/mail.ts";
+import { hasMailFailed, isNoticeToFormerAddress, type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildMailAddressKeys } from "../indexes/address-keys.ts";
@@ -44,7 +44,7 @@ export function buildMailItem(record: MailRecord) {
       duePK: indexPartitions.dueOf(mayWait ? "NEWS" : "MAILS"),
       dueSK: `${mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
     }),
-    ...(record.state === "bounced" &&
+    ...(hasMailFailed(record) &&
       !record.madeGood &&
       !isNoticeToFormerAddress(record) && {
         holderPK: indexPartitions.holderOfDeskAlerts(),

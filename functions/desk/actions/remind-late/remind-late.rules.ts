@@ -1,3 +1,4 @@
+import { hasUnsentMail } from "#functions/platform/mails/unreached.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
@@ -17,6 +18,7 @@ export function listLateHolders(holders: readonly Holder[], now: Instant): LateH
     const reminder = planLateReminders(counts, now).get(key);
     if (!reminder) return "separate";
     if (seat && people.length === 0) return "vacant";
+    if (reminder.refusal === "enough" && hasUnsentMail(unreached)) return "unreached";
     if (!isRemindedToday && reminder.refusal !== "before") return reminder.refusal ?? "due";
     if (unreached.length > 0) return "unreached";
     return isReminderQueued ? "queued" : "reached";

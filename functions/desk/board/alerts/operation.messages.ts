@@ -9,6 +9,8 @@ export const operationMessages = defineMessages({
     delayedNext: "Hệ thống tự gửi lại mỗi giờ, thư cũ trước. Những người sau chưa nhận được thư:",
     bounced: "Có thư không tới nơi trong 30 ngày qua",
     bouncedNext: "Xin kiểm tra địa chỉ trong danh bạ. Những người sau không nhận được thư, mới nhất trước:",
+    expired: "Có thư chưa từng được gửi đi, và hệ thống đã thôi gửi lại",
+    expiredNext: "Xin báo người vận hành, và gọi điện cho những người sau:",
     recipients: (count: number) => `${count} người nhận`,
     failed: "Thư không tới nơi vì hộp thư của người nhận",
     failures: {
@@ -26,6 +28,8 @@ export const operationMessages = defineMessages({
     delayedNext: "They are retried every hour, oldest first. These people have not received theirs:",
     bounced: "Some emails of the last 30 days were not delivered",
     bouncedNext: "Check the addresses in the registry. These people did not receive theirs, newest first:",
+    expired: "Some emails never left, and are no longer retried",
+    expiredNext: "Please tell the operator, and phone these people:",
     recipients: (count: number) => `Recipients: ${count}`,
     failed: "Emails failed at the recipient's mailbox",
     failures: {

@@ -55,7 +55,7 @@ export function OperationNotices(props: OperationWarnings) {
   );
 }
 
-/** Names whom an email could not be sent to, and then whose email bounced. No line appears in both notices. */
+/** Names whom an email could not be sent to, whose email bounced, and whose expired. No line appears in the first two. */
 function FailedMailNotices({ undelivered, failed, recipients, failuresCursor }: OperationWarnings) {
   const messages = operationMessages[usePageContext().language];
   const describe = ({ name, personId, failure }: FailedMail): string => {
@@ -69,6 +69,9 @@ function FailedMailNotices({ undelivered, failed, recipients, failuresCursor }: 
     .filter(({ state }) => state === "bounced")
     .map(describe)
     .filter((line) => !failures.has(line));
+  const expired = failed.items.filter(({ state }) => state === "expired").map(({ name }) => name);
+  // Both lists share their pages, and the last notice has the links.
+  const hasOnlyLinks = expired.length === 0 && failed.next !== undefined;
 
   return (
     <>
@@ -78,11 +81,18 @@ function FailedMailNotices({ undelivered, failed, recipients, failuresCursor }: 
           <PageLinks next={failurePage.next} parameter="failures" label={messages.failed} />
         </Notice>
       )}
-      {(bounced.length > 0 || failed.next !== undefined) && (
+      {(bounced.length > 0 || hasOnlyLinks) && (
         <Notice kind="warning" title={messages.bounced}>
           <p>{messages.bouncedNext}</p>
           <Recipients names={bounced} />
-          <PageLinks next={failed.next} parameter="failed" label={messages.bounced} />
+          {expired.length === 0 && <PageLinks next={failed.next} parameter="failed" label={messages.bounced} />}
+        </Notice>
+      )}
+      {expired.length > 0 && (
+        <Notice kind="warning" title={messages.expired}>
+          <p>{messages.expiredNext}</p>
+          <Recipients names={expired} />
+          <PageLinks next={failed.next} parameter="failed" label={messages.expired} />
         </Notice>
       )}
     </>

@@ -96,7 +96,7 @@ export const Contact = ({ name, phone }: { readonly name: string; readonly phone
 
 /**
  * A cause has one button, its first remedy; the other actions are on the dossier's page. Calling the holder comes
- * before handing over the work after today's reminder, and before appointing anybody once no reminder is left.
+ * before handing over the work after today's reminder or an unsent email, and before appointing anybody once no reminder is left.
  */
 function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"]): HelpAction[] {
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
@@ -112,5 +112,6 @@ function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"
 /** Undefined if nothing suggests a call. */
 function listActionsAfterCall(has: (name: HelpAction["name"]) => boolean): HelpAction["name"][] | undefined {
   if (has("phone")) return ["appointSecond"];
-  return has("remindedToday") ? ["reassign", "standIn", "appointSecond"] : undefined;
+  const isCallAdvised = has("remindedToday") || has("mailWaits") || has("mailExpired") || has("phoneUnreached");
+  return isCallAdvised ? ["reassign", "standIn", "appointSecond"] : undefined;
 }

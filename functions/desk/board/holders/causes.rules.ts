@@ -1,7 +1,12 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
-import { areAllBouncing, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { chooseUnreached, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { type HeldCount, isUndecided, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
-import { type HelpFacts, listHelpActions, offerReminder } from "#functions/work/stalls/help.rules.ts";
+import {
+  dropMisleadingSteps,
+  type HelpFacts,
+  listHelpActions,
+  offerReminder,
+} from "#functions/work/stalls/help.rules.ts";
 import {
   type HelpAction,
   listRemedies,
@@ -142,9 +147,9 @@ function listDelays(
 function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
   const { language, now } = context;
   const { seat, unreached } = holder;
-  const [first] = unreached;
+  const chosen = chooseUnreached(unreached);
   const isVacant = hasVacantSeat(holder);
-  if (!isVacant && !first) return [];
+  if (!isVacant && !chosen) return [];
 
   const kind = isVacant ? "vacant" : "unreached";
   const handOvers = offerReassignment(holder.key, selectReassignable(holder.counts, context), false);
@@ -155,7 +160,7 @@ function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
       notes: explainUnreached(unreached, language),
       examples: [],
       actions: offerRemedies(
-        listRemedies({ stall: { kind, personId: first?.personId }, seat, handOvers, now }),
+        listRemedies({ stall: { kind, personId: chosen?.personId, mail: chosen?.mail }, seat, handOvers, now }),
         context,
       ),
     },
@@ -164,10 +169,11 @@ function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
 
 const hasVacantSeat = ({ seat, people }: Holder): boolean => seat !== undefined && people.length === 0;
 
-/** Adds what the cause's own text lacks: that an email is still being retried, or why a mailbox refused it. */
+/** Adds what the cause's text and its remedy lack: why a mailbox refused, and whose email never left beside a bounce. */
 function explainUnreached(unreached: readonly UnreachedRecipient[], language: Language): string[] {
+  const advised = chooseUnreached(unreached)?.mail;
   return unreached.flatMap(({ name, mail, failure }) => {
-    if (mail === "waiting") return [deskMessages[language].notSent(name)];
+    if (mail !== "bounced") return mail === advised ? [] : [deskMessages[language].mail[mail](name)];
     return failure ? [`${name}: ${operationMessages[language].failures[failure]}`] : [];
   });
 }
@@ -248,8 +254,8 @@ function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[]
   const overdue = selectOverdueToRemind(counts);
   const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
   const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });
-  const isOutOfReach = areAllBouncing(people, unreached);
-  const steps = overdue.length === 0 || isOutOfReach ? [] : reminder.map((action) => ({ ...action, count }));
+  const offered = overdue.length === 0 ? [] : dropMisleadingSteps(reminder, people, unreached);
+  const steps = offered.map((action) => ({ ...action, count }));
   const missedInProvince = overdue.filter(isProvincial).flatMap(({ due }) => due ?? []);
   const handOvers = [
     ...offerReassignment(key, selectReassignable(overdue, context), true),

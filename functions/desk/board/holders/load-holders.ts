@@ -2,7 +2,7 @@ import { findTie } from "#functions/nominations/turn/interruption.rules.ts";
 import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
-import { listUnreachedNames } from "#functions/votes/turnout/unreached.rules.ts";
+import { listUnreachedOfSession } from "#functions/votes/turnout/unreached.rules.ts";
 import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -73,12 +73,10 @@ function describeSeatless(
   language: Language,
 ): HolderDetails {
   const session = sessions.find(({ id }) => id === key);
-  const sent = undelivered.get(key) ?? [];
-  const names = session ? listUnreachedNames(session, sent, now) : [];
   return {
     name: session?.title ?? deskMessages[language].holders.returned,
     people: [],
-    unreached: findUnreachedRecipients(sent, now).filter(({ name }) => names.includes(name)),
+    unreached: session ? listUnreachedOfSession(session, undelivered.get(key) ?? [], now) : [],
     isRemindedToday: false,
   };
 }

@@ -39,7 +39,7 @@ const messages = {
     subject: (title: string) => `Thư mời bỏ phiếu chưa tới, phiên được gia hạn: ${title}`,
     intro: (names: string, to: string) =>
       `Đến giờ đóng phiên, thư mời bỏ phiếu chưa tới hoặc tới quá muộn: ${names}. Để không ai mất quyền bỏ phiếu vì lỗi thư, hệ thống đã tự gia hạn phiên đến ${to}. Mọi thành viên đều được báo giờ đóng mới.`,
-    next: "Xin ông/bà hỏi lại địa chỉ thư của những người này, rồi mở trang phiên để gửi lại thư mời. Nếu địa chỉ sai hoặc người đó đã nghỉ, xin báo người quản trị sửa địa chỉ hoặc chuyển vai trò.",
+    next: "Xin ông/bà gọi điện cho những người này, rồi mở trang phiên. Nếu thư vẫn chưa tới, trang phiên cho biết vì sao và cần làm gì.",
     limitNote: (times: number) =>
       `Phiên tự gia hạn nhiều nhất ${times} lần trong một vòng; sau đó phiên đóng và được kiểm phiếu. Hệ thống không cho biết ai đã hay chưa bỏ phiếu.`,
     button: "Mở trang phiên và gửi lại thư mời",

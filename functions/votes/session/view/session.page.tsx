@@ -5,6 +5,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { BallotBox, Mandate } from "#schemas/ballots/ballot-box.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -33,7 +34,7 @@ import { CancelRefusal, Deputies, listSessionActions } from "./session-actions.p
 import { buildSessionHistory } from "./session-history.rules.ts";
 import { ResultDetails } from "./session-result.page.tsx";
 import { labelSessionState, sessionStateShapes } from "./sessions.page.tsx";
-import { UndeliveredMailNotice } from "./unreached.page.tsx";
+import { UndeliveredMailNotices } from "./unreached.page.tsx";
 
 type Props = {
   readonly session: Session;
@@ -46,8 +47,8 @@ type Props = {
   readonly names?: ReadonlyMap<string, string> | undefined;
   /** Set if the session is open and the viewer may manage it. */
   readonly management?: { readonly canCloseEarly: boolean } | undefined;
-  /** Names of the people whose emails were not delivered. Shown only to those who manage the session. */
-  readonly unreached?: readonly string[];
+  /** The people whose emails were not delivered. Shown only to those who manage the session. */
+  readonly unreached?: readonly UnreachedRecipient[];
   readonly mayManage?: boolean;
   /** Set only for the organiser. */
   readonly nextVote?: NextVote | undefined;
@@ -89,7 +90,7 @@ export function SessionPage(props: Props) {
         />
       )}
       <ChangedVoters voterChanges={session.voterChanges} />
-      <UndeliveredMailNotice session={session} names={props.unreached} />
+      <UndeliveredMailNotices session={session} unreached={props.unreached} />
       {session.state === "announced" ? (
         <ResultDetails session={session} facts={<FactsFold {...props} />} />
       ) : (

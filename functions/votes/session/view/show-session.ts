@@ -10,7 +10,7 @@ import { toOpinionSummary, type OpinionSummary } from "../../opinion/opinion-sum
 import { loadMandates } from "../../seats/seats.ts";
 import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
 import { findSilence } from "../../turnout/silence.rules.ts";
-import { listUnreachedNames } from "../../turnout/unreached.rules.ts";
+import { listUnreachedOfSession } from "../../turnout/unreached.rules.ts";
 import { loadVisibleSession, loadSessionActorNames } from "../find-session.ts";
 import { mayManageSession, mayOpenNextSession, getOpinionReaderRole } from "../session-body.rules.ts";
 import { loadNextVote } from "./next-vote.ts";
@@ -52,7 +52,7 @@ export async function showSession(
     management,
     nextVote,
     mayManage: mayRun,
-    unreached: mayRun ? listUnreachedNames(session, mails, deps.clock.now()) : [],
+    unreached: mayRun ? listUnreachedOfSession(session, mails, deps.clock.now()) : [],
     silence: findSilence(session, box, deps.clock.now()),
     isLinkSent: query.get("said") === "link",
     confirmedAction: parseConfirmedAction(query),

@@ -1,0 +1,72 @@
+import { getDueTime, isDelayed } from "#functions/platform/mails/unreached.rules.ts";
+import type { MailSummary } from "#functions/ports/mail.ts";
+import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
+import type { MailKind } from "#schemas/messaging/mail.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Person } from "#schemas/registry/registry.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { traceMessages } from "./trace.messages.ts";
+
+/** An email in a dossier's list. A holder's own has no subject, because that may name the viewer's own case. */
+export type ListedMail = Omit<MailSummary, "subject"> & { readonly subject?: string | undefined };
+
+/** The emails that a holder was sent since the work became hers, oldest first. */
+export type HolderMails = Pick<Person, "id" | "name"> & { readonly mails: readonly ListedMail[] };
+
+/** Each holder costs a request. */
+const maxHolders = 2;
+
+/** A list of what is allowed, so that no new kind of email can show who has voted. */
+const askingKinds: ReadonlySet<MailKind> = new Set(["daily", "reminder", "returned", "sign-asked", "copy-asked"]);
+
+/** Nobody is asked during a vote or a hold, or for optional work. */
+export function listAskedHolders({ turn, work, eligible }: DossierWait): readonly Person[] {
+  const isAsked = work !== undefined && !work.blockedBy && !work.isOptional && !turn?.interruption && !turn?.session;
+  return isAsked ? eligible.slice(0, maxHolders) : [];
+}
+
+export function selectHolderMails(
+  { id, name }: Person,
+  mails: readonly ListedMail[],
+  { since, now }: { readonly since: Instant; readonly now: Instant },
+): HolderMails {
+  const own = mails.filter(({ personId, kind }) => personId === id && askingKinds.has(kind));
+  const ofThisWork = own.filter(({ at }) => since <= at && at <= now);
+  return { id, name, mails: ofThisWork.toSorted((a, b) => a.at.localeCompare(b.at)) };
+}
+
+const hasLeft = ({ state }: ListedMail): boolean => state === "sent" || state === "joined";
+
+/** Drops the holders whom a later email has reached. The list of undelivered emails keeps them until the next sweep. */
+export function dropReached({ unreached }: DossierWait, holders: readonly HolderMails[]): DossierWait["unreached"] {
+  const left = holders.flatMap(({ mails }) => mails).filter(hasLeft);
+  return unreached.filter(
+    ({ personId, latestAt }) => !left.some((one) => one.personId === personId && one.at > latestAt),
+  );
+}
+
+/** Says whether a holder's last email left, and when. */
+export function describeLastMail({ mails }: HolderMails, now: Instant, language: Language): string {
+  const messages = traceMessages[language].lastMail;
+  const tried = mails.filter(({ state }) => state !== "dropped");
+  const last = tried.at(-1);
+  if (!last) return messages.none;
+
+  const sentDay = formatDay(last.sentAt ?? last.at);
+  if (last.state === "bounced") return messages.bounced(sentDay);
+  if (hasLeft(last))
+    return wasLate(last) ? messages.sentLate(sentDay, formatDay(getDueTime(last))) : messages.sent(sentDay);
+
+  const [firstUnsent = last] = tried.slice(tried.findLastIndex((one) => hasLeft(one) || one.state === "bounced") + 1);
+  const dueDay = formatDay(getDueTime(firstUnsent));
+  if (last.state === "expired") return messages.expired(dueDay);
+  return isDelayed(firstUnsent, now) ? messages.waiting(dueDay) : messages.sending;
+}
+
+/** An email that is held for a digest rightly leaves on a later day. */
+function wasLate(mail: ListedMail): boolean {
+  const { state, at, sentAt = at } = mail;
+  return state === "sent" && toLocalDate(sentAt) > toLocalDate(getDueTime(mail));
+}
+
+const formatDay = (at: Instant): string => formatShortDate(toLocalDate(at));
