@@ -9,7 +9,7 @@ import { councilDayMessages } from "#functions/votes/session/early/council-day.m
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
-import { rowGroup, rowSubjects, splitRowTitle } from "#functions/work/row-text.rules.ts";
+import { findCouncilNote, rowGroup, rowSubjects, splitRowTitle } from "#functions/work/row-text.rules.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { councilDayPath } from "#schemas/routes/season-path.ts";
@@ -85,7 +85,7 @@ function listNotes(task: TaskRow, language: Language): string[] {
   if (task.intakeEnds !== undefined)
     notes.push(`${messages.canWait} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`);
   if (task.kind === "councilSession" && task.isOptional) notes.push(messages.canWait);
-  if (task.councilMeets !== undefined) notes.push(councilDayMessages[language].meets(task.councilMeets));
+  notes.push(findCouncilNote(task, language)?.text ?? "");
   if (task.isPassedOn) notes.push(messages.passedOn);
   if (task.tasks.some(({ isUnheld }) => isUnheld)) notes.push(messages.unheld);
 

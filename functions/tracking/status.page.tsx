@@ -13,11 +13,12 @@ import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
-import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
+import { describeCouncilDays } from "#functions/votes/session/early/council-day.messages.ts";
 import { MissedVoteNotice } from "#functions/votes/session/early/early-vote.page.tsx";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
+import { findCouncilDays } from "#schemas/rules/council-day.rules.ts";
 import { verifyPathForCitation, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { awaitsDispatch, getStageTitles, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
@@ -169,16 +170,11 @@ function ComingStages({ nomination }: NominationView) {
   );
 }
 
-/** Names the day while it lies ahead of the dossier, or while the dossier still waits for the vote of that day. */
-function CouncilDay({ nomination: { route, current, since }, season: { councilMeets }, trace, now }: NominationView) {
+function CouncilDay({ nomination, season, trace, now }: NominationView) {
   const { language } = usePageContext();
-  const councilIndex = route.findIndex(({ name }) => name === "council-vote");
-  const isAtCouncil = councilIndex === current;
-  const isVoteAhead = isAtCouncil ? !trace?.session : councilIndex > current;
-  if (councilMeets === undefined || !isVoteAhead) return null;
-
-  const hasMissedDay = councilMeets < toLocalDate(isAtCouncil ? since : now);
-  return hasMissedDay ? null : <p>{councilDayMessages[language].meets(councilMeets)}</p>;
+  const days = findCouncilDays(season, nomination, now);
+  const isCouncilVoting = days?.goal === undefined && trace?.session !== undefined;
+  return days && !isCouncilVoting ? <p>{describeCouncilDays(days, language)}</p> : null;
 }
 
 /** Says that nobody may review the dossier, that its holder has yet to be told, or that it missed a vote. */

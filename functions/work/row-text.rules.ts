@@ -1,8 +1,10 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { longListMessages } from "#functions/platform/messages/long-list.messages.ts";
+import { describeCouncilDays } from "#functions/votes/session/early/council-day.messages.ts";
 import { rowMessages, workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { TaskRow, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
+import type { CouncilDays } from "#schemas/rules/council-day.rules.ts";
 import { toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { findDelay, stallMessages } from "./stalls/stalls.messages.ts";
 
@@ -71,6 +73,17 @@ export function findCause({ kind, cause, nomination }: Work, language: Language)
   const followsSilence = kind === "takeOver" || kind === "silentReviewer";
   const count = followsSilence && nomination && toOpenCount(nomination);
   return count ? stallMessages[language].delays[findDelay(count)] : cause?.[language];
+}
+
+export type CouncilNote = { readonly days: CouncilDays; readonly text: string };
+
+/** Names the council's meeting with the row's earliest last day. */
+export function findCouncilNote({ tasks }: Row, language: Language): CouncilNote | undefined {
+  const [days] = tasks.flatMap(({ council }) => council ?? []).toSorted((a, b) => a.lastDay.localeCompare(b.lastDay));
+  if (!days) return undefined;
+
+  const isSome = tasks.some(({ council }) => council?.lastDay !== days.lastDay);
+  return { days, text: describeCouncilDays(days, language, isSome) };
 }
 
 function listFirstNames({ tasks, hasMore }: Row, language: Language): string {

@@ -144,6 +144,13 @@ export const Mail = z.object({
   lastDay: z.object({ seasonId: Slug, closes: LocalDate }).optional(),
   /** Set if the email invites an officer to this year's pledge, so that it is rebuilt if it leaves later. */
   campaignYearId: z.string().optional(),
+  /** Set if the email names the council's meeting, with the body to send once one of these days no longer holds. */
+  councilNotes: z
+    .object({
+      days: z.array(z.object({ seasonId: Slug, meets: LocalDate, lastDay: LocalDate })),
+      bodyWithout: z.object({ text: z.string(), html: z.string() }),
+    })
+    .optional(),
   /** The held emails that a daily digest includes. They count as delivered once it is sent. */
   heldIds: z.array(z.string()).optional(),
   /** The times of the news that a daily digest knew from its last minute. */

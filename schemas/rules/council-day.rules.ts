@@ -1,8 +1,10 @@
+import { getAward, isAwardCode } from "../catalogue/awards.ts";
+import type { Nomination } from "../nominations/nomination.ts";
 import type { Instant, LocalDate } from "../primitives.ts";
 import type { Season } from "../registry/registry.ts";
-import { endOfDay } from "../values/dates.ts";
+import { endOfDay, toLocalDate } from "../values/dates.ts";
 import type { WaitHistory } from "../values/wait.ts";
-import { dueAfterWorkingDays, workingDayStart } from "../values/working-days.ts";
+import { dueAfterWorkingDays, dueOfWait, workingDayStart } from "../values/working-days.ts";
 
 /** The time that the desk has to open the vote after the council's day, and after a change that shortens its wait. */
 const workingDaysToOpen = 5;
@@ -22,6 +24,60 @@ export function councilVoteDue({ councilMeets }: Pick<Season, "councilMeets">, o
 }
 
 export const askForCouncilVoteAt = (day: LocalDate): Instant => workingDayStart(endOfDay(day), -workingDaysOfNotice);
+
+/** The council's meeting, and the last day on which a dossier still reaches it. */
+export type CouncilDays = {
+  readonly seasonId: string;
+  readonly meets: LocalDate;
+  readonly lastDay: LocalDate;
+  /** Where the dossier must be by `lastDay`. Undefined once it waits for the council. */
+  readonly goal: "council" | "desk" | undefined;
+};
+
+type Progress = Pick<Nomination, "current" | "published" | "route" | "state">;
+
+/** Undefined if the dossier does not go to the council, cannot make its meeting, or that has passed. */
+export function findCouncilDays(
+  { id: seasonId, councilMeets: meets, daysPublished }: Pick<Season, "councilMeets" | "daysPublished" | "id">,
+  nomination: Progress,
+  now: Instant,
+): CouncilDays | undefined {
+  const { state, route, current, published } = nomination;
+  const isVoteAhead = route.slice(current).some(({ name }) => name === "council-vote");
+  if (meets === undefined || !isVoteAhead || state === "draft" || state === "closed") return undefined;
+  if (published && !endsBeforeCouncil(toLocalDate(published.until), meets)) return undefined;
+
+  const goal = findGoal(nomination);
+  const lastDay = goal === undefined ? meets : findLastDayBefore(meets, goal === "desk" ? daysPublished : 0);
+  return toLocalDate(now) <= lastDay ? { seasonId, meets, lastDay, goal } : undefined;
+}
+
+/** The public notice begins when a dossier first reaches the desk. */
+function findGoal({ state, route, current, published }: Progress): CouncilDays["goal"] {
+  if (state === "in-stage" && route[current]?.name === "council-vote") return undefined;
+
+  const isDeskAhead = route.slice(current + 1).some(({ name }) => name === "appraisal");
+  return isDeskAhead && !published ? "desk" : "council";
+}
+
+/** The public may object until the end of a notice's last day. */
+export const endsBeforeCouncil = (noticeEnds: LocalDate, meets: LocalDate): boolean => noticeEnds < meets;
+
+/** A notice that begins on this day ends on the last working day before the meeting. */
+function findLastDayBefore(meets: LocalDate, daysPublished = 0): LocalDate {
+  return toLocalDate(workingDayStart(endOfDay(meets), -(daysPublished + 1)));
+}
+
+/** Says why a dossier of the season's last day would miss the meeting, while such a dossier can be with its province. */
+export function findCouncilMisfit({ awards, kind, closes, councilMeets: meets, daysPublished }: Season, now: Instant) {
+  const hasVote = awards.filter(isAwardCode).some((award) => getAward(award).routes[kind].includes("council-vote"));
+  if (meets === undefined || !hasVote) return undefined;
+
+  const today = toLocalDate(now);
+  const lastDay = findLastDayBefore(meets, daysPublished);
+  const provinceDay = toLocalDate(dueOfWait("province-review", endOfDay(closes)));
+  return provinceDay > lastDay && today <= meets && today <= provinceDay ? { meets, lastDay, provinceDay } : undefined;
+}
 
 type VoteWait = { readonly due: Instant; readonly wait?: WaitHistory | undefined };
 

@@ -15,6 +15,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { dropOutdatedCouncilNotes } from "./drop-council-notes.ts";
 
 type RefreshDeps = WorkDeps & Pick<Deps, "ownAlliance" | "publicUrl">;
 
@@ -27,6 +28,11 @@ export async function refreshQueuedMail(
   mail: Mail,
   queuedAt = deps.clock.now(),
 ): Promise<Mail | undefined> {
+  const current = await refreshByKind(deps, mail, queuedAt);
+  return current && dropOutdatedCouncilNotes(deps, current);
+}
+
+async function refreshByKind(deps: RefreshDeps, mail: Mail, queuedAt: Instant): Promise<Mail | undefined> {
   const { kind, link, lastDay } = mail;
   if (kind === "season-opened" && lastDay) return refreshAnnouncement(deps, mail, lastDay.seasonId);
   if (mail.campaignYearId !== undefined) return refreshOfficerInvitation(deps, mail);

@@ -4,6 +4,7 @@ import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { findCouncilDays } from "#schemas/rules/council-day.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
@@ -27,8 +28,10 @@ export const aboutNomination = (nomination: ListedNomination) => ({
 export const currentStageName = ({ nomination, stage }: DossierRecord): StageName | undefined =>
   nomination.state === "in-stage" && !stage?.answer ? nomination.route[nomination.current]?.name : undefined;
 
+type StageFacts = Pick<DossierRecord, "season"> & TurnFacts;
+
 /** The fields of the obligation that a nomination's workflow waits for. Tasks and reminders read its turn here. */
-export function aboutStage(facts: TurnFacts, now: Instant) {
+export function aboutStage(facts: StageFacts, now: Instant) {
   const turn = findStageTurn(facts, now);
   return {
     ...aboutNomination(facts.nomination),
@@ -36,7 +39,14 @@ export function aboutStage(facts: TurnFacts, now: Instant) {
     responsible: turn?.seat ? [turn.seat] : [],
     deadline: turn?.deadline,
     blockedBy: turn?.waitsFor === "hold" ? ("hold" as const) : undefined,
+    council: findPressingCouncilDays(facts, turn?.deadline?.due, now),
   };
+}
+
+/** A holder whose own deadline comes first needs no second day. */
+function findPressingCouncilDays({ nomination, season }: StageFacts, due: Instant | undefined, now: Instant) {
+  const days = season && findCouncilDays(season, nomination, now);
+  return days && due !== undefined && toLocalDate(due) >= days.lastDay ? days : undefined;
 }
 
 /** The administrators are emailed when a stage passes to them, and its trace offers the remedies. */

@@ -47,12 +47,12 @@ function askRevisers(nomination: ListedNomination) {
 
 /** A return is emailed at once, so the digest only reminds of it. */
 export function revisionWork(
-  { nomination, stage }: DossierRecord,
+  { nomination, stage, season }: DossierRecord,
   now: Instant,
 ): Obligation<"pendingSubmission" | "revision" | "revisionWithoutPlace">[] {
   if (nomination.state !== "returned" || stage?.kind !== "revision" || stage.answer) return [];
   const revision = {
-    ...aboutStage({ nomination }, now),
+    ...aboutStage({ nomination, season }, now),
     ...askRevisers(nomination),
     kind: "revision",
     digest: "reminders-only",

@@ -1,7 +1,7 @@
 import { raw } from "hono/html";
 import type { Child } from "hono/jsx";
 import { renderToString } from "hono/jsx/dom/server";
-import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
+import { seasonFieldMessages } from "#functions/registry/seats/log/season-fields.messages.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
 import { type Instant, Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -87,7 +87,9 @@ export function buildIndexPages({ at, seasons, allianceName, year }: IndexProps)
   const seasonTop = ({ councilMeets }: Season) => (
     <>
       {back("../")}
-      {councilMeets !== undefined && <p>{councilDayMessages.vi.meets(councilMeets)}</p>}
+      {councilMeets !== undefined && (
+        <p>{`${seasonFieldMessages.vi.labels.councilMeets}: ${formatShortDate(councilMeets)}`}</p>
+      )}
     </>
   );
   return [

@@ -14,6 +14,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { CouncilWarning } from "./council-warning.page.tsx";
 import { ProvinceGrid, ProvinceTable } from "./picture.page.tsx";
 import { seasonMessages } from "./season.messages.ts";
 import type { SeasonPicture } from "./season.rules.ts";
@@ -51,11 +52,14 @@ export function SeasonPage(props: Props) {
       parent={{ href: `${routes.deskSeason()}?year=${season.year}`, text: messages.title(season.year) }}
       edits={[...(isDesk ? edits : []), season.daysPublished !== undefined && published, forecast]}
       notice={
-        notice && (
-          <Notice kind="done" title={notices[notice].title}>
-            <p>{notices[notice].next}</p>
-          </Notice>
-        )
+        <>
+          {notice && (
+            <Notice kind="done" title={notices[notice].title}>
+              <p>{notices[notice].next}</p>
+            </Notice>
+          )}
+          <CouncilWarning season={season} now={view.now} />
+        </>
       }
       aside={<Decisions {...props} />}
     >

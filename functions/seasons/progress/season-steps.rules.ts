@@ -7,7 +7,7 @@ import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { askForCouncilVoteAt } from "#schemas/rules/council-day.rules.ts";
+import { askForCouncilVoteAt, endsBeforeCouncil } from "#schemas/rules/council-day.rules.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
 import { isCountBlocked, isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -145,7 +145,7 @@ function awaitCouncil(step: Step, here: readonly SeasonCount[], facts: SeasonFac
 
   const isEarly = councilMeets !== undefined && today < toLocalDate(askForCouncilVoteAt(councilMeets));
   const isStalled = here.some(({ isLate, mark }) => isLate || mark === "undecided");
-  if (isEarly && !isStalled && !here.some(isVoting)) {
+  if (isEarly && !isStalled && !here.some(isVoting) && endsBeforeCouncil(facts.publishedUntil ?? today, councilMeets)) {
     const day = councilDayMessages[language].meets(councilMeets);
     const hint = `${describeWaiting(here, language)}, ${messages.voteCanWait}. ${day}`;
     return { ...step, state: "running", hint, next: undefined };

@@ -149,15 +149,18 @@ export function RecordsCard({ title, items, next, parameter }: RecordsProps) {
   );
 }
 
-function About({ season, campaignName }: SeasonView) {
+function About({ season, campaignName, now }: SeasonView) {
   const { language } = usePageContext();
   const { about } = progressMessages[language];
   const { labels } = seasonFieldMessages[language];
   const awards = season.awards.filter(isAwardCode).map((award) => shortAwardName(award)[language]);
+
+  const { councilMeets } = season;
+  const isMeetingAhead = councilMeets !== undefined && toLocalDate(now) <= councilMeets;
   const facts = [
     [about.awards, awards.join("; ")],
     ...(campaignName === undefined ? [] : [[about.campaign, campaignName]]),
-    ...(season.councilMeets === undefined ? [] : [[labels.councilMeets, formatShortDate(season.councilMeets)]]),
+    ...(isMeetingAhead ? [[labels.councilMeets, formatShortDate(councilMeets)]] : []),
   ];
   return (
     <section class="card">

@@ -17,6 +17,7 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
+import { renderWithCouncilNotes } from "./council-notes.mails.ts";
 import {
   chooseTopic,
   countDossiers,
@@ -34,7 +35,7 @@ import {
   listResultTotals,
   sortNotices,
 } from "./held-notices.mails.ts";
-import { type DigestPart, type DigestRow, renderToFit } from "./row-lists.mails.ts";
+import type { DigestPart, DigestRow } from "./row-lists.mails.ts";
 import { relinkBody, withTaskSubject } from "./stored-notice.rules.ts";
 import { buildTaskRows } from "./task-rows.mails.ts";
 
@@ -190,7 +191,7 @@ function composeMail(
 ): Mail {
   const link = buildReviewerLink(facts.to, reviews, facts.now);
   const mail = { ...buildEnvelope(facts, subject), ...(link && { link, footnote: personalLinkNote }) };
-  return { ...mail, ...renderToFit([greet(facts.to), ...parts], mail) };
+  return { ...mail, ...renderWithCouncilNotes([greet(facts.to), ...parts], mail) };
 }
 
 const buildEnvelope = ({ id, to }: Addressed, subject: string): Mail =>

@@ -2,6 +2,7 @@ import { type MailBlock, type MailRow, renderMailBody } from "#functions/platfor
 import { isShortEnough } from "#functions/platform/mails/mail-length.rules.ts";
 import { maxNamed } from "#functions/platform/messages/long-list.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import type { CouncilNote } from "../row-text.rules.ts";
 
 export type DigestRow = MailRow & {
   /** Each list is cut by itself, so that a long one hides nothing of another. */
@@ -16,6 +17,7 @@ export type DigestRow = MailRow & {
   readonly size: number | undefined;
   /** The reader may learn this nowhere else, so its list does not shrink. */
   readonly isEssential?: boolean;
+  readonly council?: CouncilNote | undefined;
 };
 
 /** Rows of one or more lists, most urgent first. */

@@ -11,7 +11,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { findCause, rowTitle, shorten, subjectName } from "../row-text.rules.ts";
+import { findCause, findCouncilNote, rowTitle, shorten, subjectName } from "../row-text.rules.ts";
 import { isDossierWork, type TaskList } from "./daily-digest.rules.ts";
 import type { DigestRow } from "./row-lists.mails.ts";
 
@@ -27,6 +27,7 @@ export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: str
     ...(isDossierWork(entry) ? describeDossier(entry, now) : describeOtherWork(entry)),
     url: publicUrl + findPath(entry),
     deadline: describeDeadline(entry, now),
+    council: findCouncilNote(entry, "vi"),
     isLate: isLate(entry, now),
     hasNews: hasNews(entry),
     // A program of the first release posts its answer to the link of the newest email that names the nominee. A link

@@ -1,5 +1,6 @@
 import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type SessionScope, findCoveringSession } from "#functions/nominations/stages/waiting.rules.ts";
 import { withListSubmitAttempts } from "#functions/nominations/submit/list-submit-attempts.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -45,7 +46,12 @@ export async function loadDossiers<Item extends ListedNomination>(
 
   const withAttempts = await withListSubmitAttempts(deps, nominations);
   const pending = withAttempts.map(async (nomination) => {
-    if (nomination.state === "closed" || waitsForAnswer(nomination)) return { nomination };
+    if (nomination.state === "closed") return { nomination };
+    if (waitsForAnswer(nomination)) {
+      // A review or a revision needs its season only for the council's day.
+      const season = hasCouncilVote(nomination.route) ? await shared.findSeason(nomination.seasonId) : undefined;
+      return { nomination, season };
+    }
 
     const { season, owner, vote, decision } = await loadRelatedRecords(deps, shared, nomination);
     const isBlocked = decision && isDecisionBlocked(decision, known.counts ?? []);

@@ -58,9 +58,9 @@ export function voteOpeningWork(dossier: DossierRecord, now: Instant): OpeningTa
 }
 
 /** Builds the fields that every kind of task shares. Nobody takes a task over unless its kind says so. */
-function aboutOpening({ nomination, holder, vote }: WaitingDossier, now: Instant) {
+function aboutOpening({ nomination, holder, season, vote }: WaitingDossier, now: Instant) {
   const { since, wait, published } = nomination;
-  const stage = aboutStage({ nomination, vote }, now);
+  const stage = aboutStage({ nomination, season, vote }, now);
 
   // Nobody is asked to open the vote before the nominee's publication has ended.
   const stageAskedAt = stage.deadline?.askedAt ?? since;

@@ -1,0 +1,133 @@
+// @module-tag premerge
+
+import { afterEach, describe, expect, it } from "vitest";
+import { showHome } from "#functions/home/show-home.ts";
+import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { showSeason } from "#functions/reports/season/show-season.ts";
+import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
+import type { StageName } from "#schemas/catalogue/stages.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
+import { aNominationInStage } from "#test/support/a-nomination.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
+
+const id = anId("n", 1);
+const route: readonly StageName[] = ["province-review", "cluster-vote", "appraisal", "council-vote", "decision"];
+const leader = "an-lam-dong";
+const meeting = "Hội đồng dự kiến họp";
+const lastDay = "Để kịp, hồ sơ cần đến Ban Tổ chức cán bộ chậm nhất ngày 17/10/2022.";
+
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+afterEach(() => deps.close());
+
+/** Today is 10 October 2022. */
+async function startSeason(councilMeets = "2022-11-01", closes = "2022-10-07") {
+  deps = await voteFixture({ closes, councilMeets, daysPublished: 10 });
+}
+
+async function reach(stage: StageName) {
+  const after = aNominationInStage(deps.clock.now(), route, { visit: 0, current: route.indexOf(stage) });
+  await deps.nominations.save({ after, events: [] });
+  await openStage(deps, { nominationId: id, current: after.current, visit: 1, taskToken: "token" });
+}
+
+function setDay(day: string) {
+  deps.setNow(`${day}T03:00:00.000Z`);
+}
+
+const readHome = async (who: string) => parsePage(await showHome(deps, aSignedInRequest(signedInAs(who)))).text;
+const readDossier = async () =>
+  parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } }))).text;
+const readMail = (mail: Mail | undefined) => `${mail?.text} ${mail?.html}`.replaceAll(/\s+/gu, " ");
+
+async function sendDigest(who: string): Promise<Mail> {
+  await sendDailyDigestNow(deps, signedInAs(who).person, "again");
+  return deps.mails.findLast(({ kind, to }) => kind === "daily" && to.personId === who)!;
+}
+
+const readEverywhere = async (who: string) => [
+  await readHome(who),
+  readMail(await sendDigest(who)),
+  await readDossier(),
+];
+
+describe("the task, the daily email and the dossier's page", () => {
+  it.each([
+    ["province-review", "lan", lastDay],
+    ["cluster-vote", leader, lastDay],
+    ["appraisal", "desk", "Để kịp, hồ sơ cần được thẩm định xong chậm nhất ngày 31/10/2022."],
+  ] as const)("name the same last day in %s", async (stage, holder, sentence) => {
+    await startSeason();
+    await reach(stage);
+    for (const text of await readEverywhere(holder)) expect(text).toContain(`${meeting} ngày 01/11/2022. ${sentence}`);
+  });
+
+  it("name the meeting to the desk on its day, and not afterwards", async () => {
+    await startSeason();
+    await reach("council-vote");
+
+    setDay("2022-11-01");
+    for (const text of await readEverywhere("desk")) expect(text).toContain(meeting);
+    setDay("2022-11-02");
+    for (const text of await readEverywhere("desk")) expect(text).not.toContain(meeting);
+  });
+
+  it.each([
+    ["cluster-vote", leader],
+    ["appraisal", "desk"],
+  ] as const)("name no meeting to a dossier that reaches %s too late", async (stage, holder) => {
+    await startSeason();
+    setDay("2022-10-18");
+    await reach(stage);
+    for (const text of await readEverywhere(holder)) expect(text).not.toContain(meeting);
+  });
+});
+
+it("gives no second day to a holder whose own deadline comes first", async () => {
+  await startSeason("2022-11-02");
+  await reach("province-review");
+  expect(await readHome("lan")).not.toContain(meeting);
+});
+
+describe("a delayed daily email", () => {
+  async function queueDigest() {
+    await startSeason();
+    await reach("cluster-vote");
+    return sendDigest(leader);
+  }
+
+  it.each([
+    ["2022-10-17", true],
+    ["2022-10-18", false],
+  ])("that leaves on %s names the meeting: %s", async (day, isNamed) => {
+    const mail = await queueDigest();
+    setDay(day);
+    const text = readMail(await refreshQueuedMail(deps, mail));
+    expect([text.includes("HTX Pô Kô"), text.includes(meeting)]).toEqual([true, isNamed]);
+  });
+
+  it("names no meeting that has moved", async () => {
+    const mail = await queueDigest();
+    const seasons = [{ ...sampleRegistry.seasons[0], closes: "2022-10-07", councilMeets: "2022-12-01" }];
+    await deps.importRegistryFile(RegistryFile.parse({ seasons }));
+    expect(readMail(await refreshQueuedMail(deps, mail))).not.toContain(meeting);
+  });
+});
+
+it.each([
+  ["2022-10-10", "2022-10-10", false],
+  ["2022-10-11", "2022-10-10", true],
+  ["2022-12-31", "2022-11-02", false],
+])("warns on the page of a season that closes on %s, on %s: %s", async (closes, today, isWarned) => {
+  await startSeason("2022-11-01", closes);
+  setDay(today);
+  const query = new URLSearchParams({ season: "nam-2022" });
+  const { text } = parsePage(await showSeason(deps, aSignedInRequest(signedInAs("desk"), { query })));
+  expect([text.includes("không kịp cuộc họp"), text.includes(lastDay)]).toEqual([isWarned, isWarned]);
+});
