@@ -5,6 +5,7 @@ import { unprintableErrors } from "#functions/platform/messages/unprintable.mess
 import { reportNumberField } from "#functions/platform/pure/number-input.ts";
 import { needsOnlyMerit } from "#schemas/catalogue/awards.ts";
 import type { ReportOutline } from "#schemas/catalogue/documents/outline-parts.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { AchievementReportInput } from "#schemas/nominations/achievement-report.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import type { Nomination, NominationDetails } from "#schemas/nominations/nomination.ts";
@@ -12,6 +13,7 @@ import type { Language } from "#schemas/primitives.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
 import { detailFieldLabel, dossierMessages } from "../dossier/dossier.messages.ts";
 import { type DetailField, getNominationDetails } from "../dossier/editing.rules.ts";
+import { startMessages } from "../eligibility/start.messages.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { type DetailError, maxDetailChars, parseDetailsForm } from "./details.rules.ts";
 import { meritMessages } from "./merit.messages.ts";
@@ -56,7 +58,7 @@ function meritField(language: Language) {
 export const editMeritForm = (language: Language, { merit = "" }: Nomination) =>
   defineForm(language, { merit: meritField(language) }).edit({ merit });
 
-function fieldsOf({ outline, year, part, language }: PartSpec, { nominee }: Nomination): Fields {
+function fieldsOf({ outline, year, part, language }: PartSpec, { nominee, ownerId, allianceId }: Nomination): Fields {
   const messages = describeMessages[language];
   const labels = dossierMessages[language].fields;
   switch (part) {
@@ -105,7 +107,7 @@ function fieldsOf({ outline, year, part, language }: PartSpec, { nominee }: Nomi
         }),
         position: field.name({
           label: labels.position,
-          hint: messages.positionHint,
+          hint: startMessages[language].positionHint(ownerId === allianceId && ownerId !== nationalAllianceId),
           maxChars: maxDetailChars.position,
         }),
         earlierAwards: field.prose({

@@ -10,7 +10,7 @@ export const dossierMessages = defineMessages({
   vi: {
     fields: {
       nomineeName: "Tên tập thể",
-      position: "Chức vụ, đơn vị công tác",
+      position: "Chức vụ",
       achievements: "Tóm tắt thành tích",
       earlierAwards: "Khen thưởng đã được nhận",
     },
@@ -38,7 +38,7 @@ export const dossierMessages = defineMessages({
   en: {
     fields: {
       nomineeName: "Name of the team or organisation",
-      position: "Position and workplace",
+      position: "Position",
       achievements: "Summary of achievements",
       earlierAwards: "Previous awards",
     },

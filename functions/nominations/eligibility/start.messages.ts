@@ -50,8 +50,9 @@ export const startMessages = defineMessages({
     person: "Một cá nhân",
     personName: "Họ và tên",
     personHint: "Như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
-    position: "Chức vụ, đơn vị công tác",
-    positionHint: "Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
+    position: "Chức vụ",
+    positionHint: (isAlliance: boolean) =>
+      `Không viết tắt. Hệ thống tự thêm tên và địa chỉ đơn vị. Ví dụ: Kế toán trưởng${isAlliance ? ". Với người ngoài Liên minh, ghi thêm nơi công tác và tỉnh, ví dụ: Phó Giám đốc Sở Công Thương tỉnh Gia Lai" : ""}`,
     notAPerson: "Đây là tên một tập thể. Ghi họ và tên một người, hoặc chọn đề nghị cho tập thể",
     salutation: "Danh xưng in trên bằng",
     mr: "Ông",
@@ -78,7 +79,7 @@ export const startMessages = defineMessages({
     chooseWho: "Chọn đề nghị cho ai",
     teamNameMissing: "Điền tên tập thể, như sẽ in trên bằng. Ví dụ: Tổ sản xuất số 2, HTX Pô Kô",
     nameMissing: "Điền tên, như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
-    positionMissing: "Điền chức vụ và nơi làm việc. Ví dụ: Giám đốc HTX nông nghiệp Pô Kô",
+    positionMissing: "Điền chức vụ. Ví dụ: Kế toán trưởng",
     noAlliance: (province: string) =>
       `Danh bạ chưa có Liên minh HTX của ${province}, nên chưa biết gửi hồ sơ tới đâu. Hãy báo người quản trị.`,
   },
@@ -122,8 +123,9 @@ export const startMessages = defineMessages({
     person: "One person",
     personName: "Full name",
     personHint: "As it should be printed. For example: Nguyễn Thị Hoa",
-    position: "Position and workplace",
-    positionHint: "For example: Director of the Pô Kô cooperative",
+    position: "Position",
+    positionHint: (isAlliance) =>
+      `In Vietnamese, without abbreviations. The unit and its address are added for you. For example: Kế toán trưởng${isAlliance ? ". For somebody outside the alliance, add the employer and province, as in: Phó Giám đốc Sở Công Thương tỉnh Gia Lai" : ""}`,
     notAPerson: "This is the name of a collective. Enter one person’s name, or choose a team above",
     salutation: "Form of address on the certificate",
     mr: "Ông (Mr)",
@@ -151,7 +153,7 @@ export const startMessages = defineMessages({
     chooseWho: "Choose who is nominated",
     teamNameMissing: "Enter the team’s name as it should be printed. For example: Production team 2, Pô Kô cooperative",
     nameMissing: "Enter the name as it should be printed. For example: Nguyễn Thị Hoa",
-    positionMissing: "Enter the position and workplace. For example: Director of the Pô Kô cooperative",
+    positionMissing: "Enter the position. For example: Kế toán trưởng",
     noAlliance: (province: string) =>
       `The registry has no alliance for ${province}, so the dossier cannot be routed. Please tell an administrator.`,
   },

@@ -9,7 +9,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
-import { formatUnitAddress } from "#schemas/rules/wording/unit-address.rules.ts";
+import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
 import { toLocalDate, formatOfficialDateTime } from "#schemas/values/dates.ts";
 import { standardLegalBases, stateLegalBases } from "./bases.rules.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
@@ -111,9 +111,8 @@ export function formatNomineeLine({
   owner,
   alliance,
 }: Pick<SubmissionDocumentInput, "alliance" | "nomination" | "owner">): string {
-  const { name, position, workplace } = wordNominee(nominee, owner);
-  const address = formatUnitAddress(owner, { id: allianceId, name: alliance, province });
-  return [name, position, workplace, address].filter(Boolean).join(", ");
+  const { name, about } = wordProvincialLine(nominee, owner, { id: allianceId, name: alliance, province });
+  return [name, about].filter(Boolean).join(", ");
 }
 
 /** Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty. */

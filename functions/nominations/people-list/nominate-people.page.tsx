@@ -21,6 +21,8 @@ import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
 import { ListMembers } from "../list/list-members.page.tsx";
 import { InformNominee } from "../submit/inform-nominee.page.tsx";
+import { PrintedLines } from "../submit/printed-lines.page.tsx";
+import type { PrintedLine } from "../submit/printed-lines.rules.ts";
 import { submitMessages } from "../submit/submit.messages.ts";
 import { TimelyAttemptNotice } from "../submit/timely-attempt.page.tsx";
 import { type SubmitAttemptNotice, willBeSubmitted } from "../submit/timely-attempt.rules.ts";
@@ -33,6 +35,7 @@ type Props = {
   readonly list: PeopleList;
   readonly target: PeopleListTarget;
   readonly people: readonly ListedPerson[];
+  readonly printedLines: readonly PrintedLine[];
   /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
   readonly uploadStatus: UploadStatus;
@@ -80,6 +83,7 @@ function CheckedListPage(props: Props & { readonly caption: string }) {
       )}
       <TableNotes notes={list.notes} />
       <PeoplePreview {...props} />
+      <PrintedLines lines={props.printedLines} />
       {stale ? (
         <div class="acts">
           <ButtonLink href={newListUrl(target)}>{messages.again}</ButtonLink>
@@ -162,6 +166,7 @@ function CreatedNominationsPage(props: CreatedProps) {
           ))}
         </Notice>
       )}
+      {!isSubmitted && left > 0 && <PrintedLines lines={props.printedLines} />}
       {!isSubmitted && left > 0 && obstacles.length === 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>

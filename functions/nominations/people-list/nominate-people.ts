@@ -13,11 +13,18 @@ import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { loadUnrecordedUploads, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { withListSubmitAttempts } from "../submit/list-submit-attempts.ts";
+import { loadPrintedLines } from "../submit/load-printed-lines.ts";
 import { backdateSubmitAttempt, buildSubmitAttempt, digestText } from "../submit/timely-attempt.rules.ts";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { loadOwnPeopleList } from "./find-people-list.ts";
 import { NominatePeoplePage, PeopleListProgressPage } from "./nominate-people.page.tsx";
-import { hasSentDocuments, judgeListSubmitAttempt, nominationIdForRow, takesFiles } from "./people-list.rules.ts";
+import {
+  hasSentDocuments,
+  judgeListSubmitAttempt,
+  nominationIdForRow,
+  takesFiles,
+  toListedNominee,
+} from "./people-list.rules.ts";
 import { loadListJob, loadListMembers, processPeopleList, type PeopleListDeps } from "./process-people-list.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
 
@@ -46,8 +53,16 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
   const pageProps = { target, people, papers, uploadStatus };
   // A POST gets this far only if it was refused.
   const status = method === "POST" ? 409 : 200;
-  if (list.state === "checked")
-    return htmlReply(pageContext, NominatePeoplePage, { ...pageProps, list, stale: method === "POST" }, status);
+  if (list.state === "checked") {
+    const listed = people.map((person) => ({ nominee: toListedNominee(person, list.ownerId), merit: person.merit }));
+    const printedLines = await loadPrintedLines(deps, target, listed);
+    return htmlReply(
+      pageContext,
+      NominatePeoplePage,
+      { ...pageProps, list, printedLines, stale: method === "POST" },
+      status,
+    );
+  }
 
   const deadline = addSeconds(deps.clock.now(), timeBudgetSeconds);
   const processed = await processPeopleList(deps, { ...job, seat }, () => deps.clock.now() > deadline);
@@ -67,13 +82,16 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
   const isDiscarding = query.has("discard");
   const showsDiscardPage = isDiscarding || list.state === "discarded";
   const pressedAt = !showsDiscardPage && press.status?.counts ? press.status.pressedAt : now;
-  const needsObstacles = showsDiscardPage || members.some(({ state }) => state === "draft");
-  const obstacles = needsObstacles ? await loadPeopleListObstacles(deps, target, pressedAt) : [];
+  const drafts = members.filter(({ state }) => state === "draft");
+  const [obstacles, printedLines] = await Promise.all([
+    showsDiscardPage || drafts.length > 0 ? loadPeopleListObstacles(deps, target, pressedAt) : [],
+    loadPrintedLines(deps, target, drafts),
+  ]);
 
   return htmlReply(
     pageContext,
     NominatePeoplePage,
-    { ...pageProps, list: processed, created, press, isDiscarding, obstacles },
+    { ...pageProps, list: processed, created, press, isDiscarding, obstacles, printedLines },
     status,
   );
 }

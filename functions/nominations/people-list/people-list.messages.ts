@@ -26,6 +26,8 @@ export const peopleSheetText = {
   heads: {
     ...fields,
     nomineeName: nameOfIndividual,
+    // Under the title "Chức vụ", an office's own column of workplaces would be ignored.
+    position: "Chức vụ, đơn vị công tác",
     merit: meritMessages.vi.label,
     whichPerson: "Nếu trùng tên, là ai",
   } satisfies Readonly<Record<PeopleColumn, string>>,
@@ -33,6 +35,7 @@ export const peopleSheetText = {
   notes: [
     "Ghi vào trang “Danh sách”. Mỗi hàng là một người. Hệ thống không lấy dữ liệu ở trang này.",
     "Họ và tên: đúng như sẽ in trên bằng, kể cả dấu.",
+    "Chức vụ: không viết tắt. Hệ thống tự thêm tên và địa chỉ đơn vị. Với người ngoài cơ quan, Liên minh tỉnh ghi thêm nơi công tác và tỉnh.",
     "Khen thưởng đã được nhận: để trống cũng được; khi đó hệ thống điền các khen thưởng Liên minh đã ghi nhận.",
     `${meritMessages.vi.label}: một câu, không quá ${maxMeritChars} ký tự. Nếu để trống, quyết định ghi câu chung.`,
     "Nếu trùng tên, là ai: thường để trống. Khi đơn vị từng đề nghị người cùng họ tên, ghi “Người đầu tiên”, chức vụ đã ghi trước đây của người đó, hoặc “Người khác”.",
@@ -41,7 +44,7 @@ export const peopleSheetText = {
   ],
   example: {
     nomineeName: "Nguyễn Thị Hoa",
-    position: "Giám đốc HTX nông nghiệp Pô Kô",
+    position: "Giám đốc",
     achievements: "22 năm làm việc trong hợp tác xã; doanh thu năm 2021 tăng 20 %.",
     earlierAwards: "Bằng khen của Chủ tịch, 2019, 178/QĐ-LMHTXVN ngày 08/5/2019",
     merit: "Đã có 22 năm đóng góp xây dựng hợp tác xã",

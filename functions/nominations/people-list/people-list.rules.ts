@@ -1,5 +1,5 @@
 import type { DossierFile } from "#schemas/files/dossier.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { type NominationFilesUpdate, addCheckedFile, type UnrecordedUpload } from "../documents/files.rules.ts";
@@ -68,3 +68,15 @@ export function addSharedDocuments(
         events: copies.flatMap((file) => addCheckedFile(nomination, [], file).events),
       };
 }
+
+export const toListedNominee = (
+  { nomineeName, position, namesake, salutation }: ListedPerson,
+  organisationId: string,
+): Nominee => ({
+  kind: "individual",
+  name: nomineeName,
+  position,
+  organisationId,
+  ...(namesake !== undefined && { namesake }),
+  ...(salutation && { salutation }),
+});

@@ -22,6 +22,7 @@ import { discardRow } from "./discard-row.ts";
 import { listDiscardedMail, listSubmittedMail } from "./people-list.mails.ts";
 import {
   nominationIdForRow,
+  toListedNominee,
   addSharedDocuments,
   judgeListSubmitAttempt,
   sharedDocumentSlots,
@@ -119,7 +120,7 @@ async function createDrafts(deps: PeopleListDeps, { list, people, seat, purpose 
   if (!home) throw new NotFound(`No alliance was found for organisation ${purpose.owner.id}`);
   const by = { actor: actorFromSeat(seat), at: deps.clock.now() };
   await mapInBatches(people, async (person) => {
-    const { nomineeName: name, position, achievements, earlierAwards, merit, namesake, salutation } = person;
+    const { achievements, earlierAwards, merit } = person;
     const { id: listId, seasonId, award, ownerId } = list;
     const created = buildDraftNomination(
       {
@@ -129,14 +130,7 @@ async function createDrafts(deps: PeopleListDeps, { list, people, seat, purpose 
         award,
         ownerId,
         ...home,
-        nominee: {
-          kind: "individual",
-          name,
-          position,
-          organisationId: ownerId,
-          ...(namesake !== undefined && { namesake }),
-          ...(salutation && { salutation }),
-        },
+        nominee: toListedNominee(person, ownerId),
         achievements,
         earlierAwards,
         ...(merit !== undefined && { merit }),

@@ -12,7 +12,7 @@ const maxChars = 200;
 /** The form that names the nominee of a new nomination. */
 export function startForm(
   language: Language,
-  organisations: readonly Pick<Organisation, "name">[],
+  organisations: readonly Pick<Organisation, "kind" | "name">[],
   /** The marks of the known namesakes of the name that was entered. */
   namesakes: readonly string[] = [],
 ) {
@@ -60,7 +60,7 @@ export function startForm(
       "person",
       field.name({
         label: messages.position,
-        hint: messages.positionHint,
+        hint: messages.positionHint(organisations.some(({ kind }) => kind === "provincial-alliance")),
         error: messages.positionMissing,
         maxChars,
       }),

@@ -28,6 +28,8 @@ import { formatObstacle } from "../eligibility/start.messages.ts";
 import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
 import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
 import { InformNominee } from "./inform-nominee.page.tsx";
+import { PrintedLines } from "./printed-lines.page.tsx";
+import type { PrintedLine } from "./printed-lines.rules.ts";
 import { submitMessages } from "./submit.messages.ts";
 import { TimelyAttemptNotice } from "./timely-attempt.page.tsx";
 import { excludeAwaitedGaps, type SubmitAttemptStatus, willBeSubmitted } from "./timely-attempt.rules.ts";
@@ -40,6 +42,7 @@ type Props = {
   readonly season: Season;
   readonly owner: Organisation;
   readonly list: Checklist;
+  readonly printedLines: readonly PrintedLine[];
   readonly gaps: readonly DossierGap[];
   readonly obstacles: readonly NominationObstacle[];
   readonly uploadStatus: UploadStatus;
@@ -106,6 +109,7 @@ export function SubmitNominationPage(props: Props) {
       )}
       <UnaddressedReasons list={list} />
       <DoubtNotice doubts={doubts} />
+      <PrintedLines lines={props.printedLines} />
       <DossierSummary {...props} />
       {nomination.nominee.kind === "individual" && <InformNominee />}
       {isReady ? <SubmitStep {...props} /> : <NotReadyLinks {...props} awaitsCheck={awaitsCheck} />}

@@ -23,6 +23,7 @@ import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
 import { offerDeclaration } from "./declare-and-submit.ts";
+import { loadPrintedLines } from "./load-printed-lines.ts";
 import { replyForm } from "./reply-form.rules.ts";
 import { submitAsAuthor } from "./submit-as-author.ts";
 import type { SubmitDossierDeps } from "./submit-dossier.ts";
@@ -90,13 +91,14 @@ async function showSummary(
 ): Promise<Reply> {
   const { season, owner, files, events, readiness, doubts } = await loadDossier(deps, nomination, failure);
   const { holder, due } = await findNextHolder(deps, nomination, season, owner);
-  const [holderOrganisation, scale, submitted, uploadStatus] = await Promise.all([
+  const [holderOrganisation, scale, submitted, uploadStatus, printedLines] = await Promise.all([
     deps.registry.findOrganisation(holder.organisationId),
     loadScoringScale(deps, nomination),
     nomination.state === "returned"
       ? deps.nominations.findDossier(nomination.id, nomination.dossierVersion)
       : undefined,
     loadUploadStatus(deps, request, { ownerId: nomination.id, files, isOpen: true }),
+    loadPrintedLines(deps, { award: nomination.award, owner }, [nomination]),
   ]);
 
   const { pending } = uploadStatus;
@@ -112,6 +114,7 @@ async function showSummary(
       season,
       owner,
       list: buildChecklist({ nomination, files, submitted, scale }),
+      printedLines,
       gaps: readiness.gaps,
       obstacles,
       declaration,

@@ -19,6 +19,10 @@ export const submitMessages = defineMessages({
     },
     unaddressedNext: "Vẫn nộp lại được nếu ông/bà thấy không cần sửa; xin ghi vì sao ở ô trả lời cuối trang.",
     unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
+    printed: {
+      title: "Nếu được khen thưởng, sẽ in như sau",
+      hint: "Tên và địa chỉ đơn vị lấy từ danh bạ. Nếu phần đó sai, hãy báo Liên minh sửa.",
+    },
     text: "Nội dung đề nghị",
     files: "Giấy tờ",
     noFile: "Chưa có",
@@ -69,6 +73,10 @@ export const submitMessages = defineMessages({
     unaddressedNext:
       "You can still submit if nothing needs to change. Please say why in the reply at the end of the page.",
     unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
+    printed: {
+      title: "If the award is granted, this is printed",
+      hint: "The unit’s name and address come from the registry. If they are wrong, ask the alliance to correct them.",
+    },
     text: "Text of the nomination",
     files: "Documents",
     noFile: "None yet",

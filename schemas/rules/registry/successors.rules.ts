@@ -22,3 +22,16 @@ export function successorsOn(alliances: readonly Organisation[], day: LocalDate)
     }),
   );
 }
+
+/** Finds the alliance that covers a province on a day, also if that province has been merged into another. */
+export function findCurrentAlliance(
+  alliances: readonly Organisation[],
+  province: string,
+  day: LocalDate,
+): Organisation | undefined {
+  const successors = successorsOn(alliances, day);
+  return alliances
+    .filter((one) => one.province === province)
+    .map((one) => successors.get(one.id) ?? one)
+    .find((one) => isInForce(one, day));
+}

@@ -35,9 +35,9 @@ export function wordNominee(nominee: TypedNominee, unit: WordedUnit | undefined)
     name: unit?.name ?? "",
     address: [unit?.place, unit?.province].join(", "),
     keepsTypedAddress: nominee.namesake !== undefined,
+    isOutsider: (words) => unit !== undefined && isOutsider(words, unit),
   });
-  // A post that loses the alliance's begun name must not then pass for an outsider's.
-  const needsUnit = unit && lacksUnit(splitWords(post), unit, splitWords(position));
+  const needsUnit = unit && lacksUnit(splitWords(post), unit);
   return {
     name: capitaliseName(toPlainText(name)),
     position: post || position || undefined,
@@ -53,8 +53,8 @@ function capitaliseName(name: string): string {
   return words.every(isVietnameseSyllable) ? words.map((word) => upperFirst(word.toLowerCase())).join(" ") : name;
 }
 
-function lacksUnit(words: readonly Word[], unit: WordedUnit, typed: readonly Word[] = words): boolean {
-  return findMentions(words, splitWords(unit.name)).length === 0 && !isOutsider(typed, unit);
+function lacksUnit(words: readonly Word[], unit: WordedUnit): boolean {
+  return findMentions(words, splitWords(unit.name)).length === 0 && !isOutsider(words, unit);
 }
 
 /** An alliance also nominates others' staff. Their text names a province, and does not speak of the alliance. */

@@ -3,8 +3,14 @@ import { mayBeOwnAddress, repeatsAddress } from "./places.rules.ts";
 import { findBegunNames, findMentions, type Mention } from "./unit-mention.rules.ts";
 import { containsWords, isOneOf, splitWords, startsClause, type Word } from "./words.rules.ts";
 
-/** What a line prints after the post, and whether a typed address must stay because it tells namesakes apart. */
-type Workplace = { readonly name: string; readonly address: string; readonly keepsTypedAddress: boolean };
+/** What a line prints after the post. */
+type Workplace = {
+  readonly name: string;
+  readonly address: string;
+  /** The typed address tells namesakes apart. */
+  readonly keepsTypedAddress: boolean;
+  readonly isOutsider: (post: readonly Word[]) => boolean;
+};
 
 /** Removes from a post what the rest of the line says, and its closing punctuation. */
 export function wordPost(typed: string, workplace: Workplace): string {
@@ -69,7 +75,8 @@ function dropBegunName(post: string, workplace: Workplace): string | undefined {
   const first = begun && words[begun.start];
   if (!first || begun.start === 0) return undefined;
 
-  // `Kế toán của` cannot stand before a comma, so the name is completed instead.
-  if (linksToUnit(words[begun.start - 1])) return post.slice(0, first.start) + workplace.name;
-  return cutBefore(post, first);
+  // `Kế toán của` cannot stand before a comma, and an alliance's own officer must not pass for an outsider.
+  const rest = words.slice(0, begun.start);
+  const needsName = linksToUnit(rest.at(-1)) || workplace.isOutsider(rest);
+  return needsName ? post.slice(0, first.start) + workplace.name : cutBefore(post, first);
 }

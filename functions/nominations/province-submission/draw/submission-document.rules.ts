@@ -8,8 +8,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
-import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
-import { formatUnitAddress } from "#schemas/rules/wording/unit-address.rules.ts";
+import type { WordedUnit } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -187,13 +187,12 @@ function withRanking(merit: string, { ranking }: Listed): string {
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
 export function buildRow({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) {
   const unit = organisations.find(({ id }) => id === nominee.organisationId);
-  const { name, position, workplace } = wordNominee(nominee, unit);
-  const parts = [position, workplace, formatUnitAddress(unit, alliance)];
+  const { name, about } = wordProvincialLine(nominee, unit, alliance);
   return {
     // Only a certificate infers a form of address.
     name: nominee.salutation ? addressHolder(name, nominee) : name,
     bareName: name,
-    unit: parts.filter(Boolean).join(", "),
+    unit: about,
     merit:
       (merit && wordMerit(merit, unit)) ??
       normaliseMerit(

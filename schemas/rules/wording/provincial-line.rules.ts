@@ -1,14 +1,22 @@
 import { nationalAllianceId } from "../../catalogue/national-alliance.ts";
+import type { Nominee } from "../../nominations/nomination.ts";
 import type { Organisation } from "../../registry/registry.ts";
 import { completeAddress, formatLocality, namesLocality } from "../../values/province-name.ts";
+import { type WordedUnit, wordNominee } from "./nominee-wording.rules.ts";
 
 type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
 
-/** Formats the address that ends a line in the papers of a unit and of its alliance. */
-export function formatUnitAddress(
-  unit: Pick<Organisation, "name" | "place"> | undefined,
+/** Words a line in the papers of a unit and of its alliance. `about` is the post, the unit and the address. */
+export function wordProvincialLine(
+  nominee: Nominee,
+  unit: WordedUnit | undefined,
   alliance: Alliance,
-): string | undefined {
+): { readonly name: string; readonly about: string } {
+  const { name, position, workplace } = wordNominee(nominee, unit);
+  return { name, about: [position, workplace, formatAddress(unit, alliance)].filter(Boolean).join(", ") };
+}
+
+function formatAddress(unit: Pick<Organisation, "name" | "place"> | undefined, alliance: Alliance): string | undefined {
   // The national Alliance proposes units of every province.
   if (alliance.id === nationalAllianceId) return unit?.place ?? alliance.province;
   if (unit?.name === alliance.name) return undefined;
