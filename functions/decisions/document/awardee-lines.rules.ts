@@ -3,8 +3,7 @@ import type { PrintedAwardee } from "#schemas/documents/document.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
-import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
-import { isInForce } from "#schemas/values/dates.ts";
+import { findCurrentAlliance } from "#schemas/rules/registry/successors.rules.ts";
 import {
   completeAddress,
   formatLegacyLocality,
@@ -132,12 +131,8 @@ const containsProvince = (text: string, province: string): boolean =>
 /** Gives a draft the names that its provinces have on a day. An amendment has its own lines. */
 export function withLocalities(decision: Decision, alliances: readonly Organisation[], day: LocalDate): Decision {
   if (decision.approval || decision.amends) return decision;
-  const successors = successorsOn(alliances, day);
   const localities = [...new Set(decision.awardees.map(({ province }) => province))].map((province) => {
-    const alliance = alliances
-      .filter((one) => one.province === province)
-      .map((one) => successors.get(one.id) ?? one)
-      .find((one) => isInForce(one, day));
+    const alliance = findCurrentAlliance(alliances, province, day);
     return [province, alliance ? formatLocality(alliance) : formatLegacyLocality(province)] as const;
   });
   return { ...decision, localities: Object.fromEntries(localities) };
