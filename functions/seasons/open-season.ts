@@ -19,14 +19,8 @@ import { findPledgeWarning, isWarningUnseen, withRegisteredCampaign } from "./pl
 import { findSeasonId } from "./season-id.ts";
 import { seasonMessages } from "./season.messages.ts";
 import { SeasonPage } from "./season.page.tsx";
-import {
-  firstSeasonForm,
-  listCampaignsToSave,
-  nextSeasonForm,
-  seasonForm,
-  toSeason,
-  withCampaignOfYear,
-} from "./season.rules.ts";
+import { listCampaignsToSave, seasonForm, toSeason, withCampaignOfYear } from "./season.rules.ts";
+import { firstSeasonForm, nextSeasonForm } from "./suggested-season.rules.ts";
 
 const dependencies = [providers.clock, providers.registry];
 

@@ -6,9 +6,9 @@ import {
   checkNewCampaign,
 } from "#functions/campaigns/choose-campaign.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
-import { type FieldInput, defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
-import { nationalAwardCodes, getAward, type AwardCode } from "#schemas/catalogue/awards.ts";
+import { getAward, type AwardCode } from "#schemas/catalogue/awards.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { type Campaign, type Season, SeasonKind } from "#schemas/registry/registry.ts";
@@ -21,32 +21,14 @@ import { slugify } from "#schemas/values/normalise-text.ts";
 import { checkCouncilDay, councilDayField } from "./council-day-field.rules.ts";
 import { questionNamedYear } from "./named-year.rules.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
-import { firstSeasonName, seasonMessages } from "./season.messages.ts";
+import { seasonMessages } from "./season.messages.ts";
 
 const firstSeasonDays = 90;
 
 export const suggestLastDay = (opens: LocalDate): LocalDate => addDays(opens, firstSeasonDays);
 
-/** Returns the default form for the very first season. */
-export function firstSeasonForm(year: number, today: LocalDate): FieldInput {
-  const closes = suggestLastDay(today);
-  return {
-    kind: "annual",
-    name: firstSeasonName(year),
-    year: String(year),
-    opens: today,
-    closes,
-    campaign: "new",
-    ...suggestCampaign(year, closes, today),
-    flags: "3",
-    published: "10",
-    pledge: "required",
-    awards: nationalAwardCodes,
-  };
-}
-
 /** The campaign ends with the season, or with a year that has passed. */
-const suggestCampaign = (year: number, closes: LocalDate, today: LocalDate) => ({
+export const suggestCampaign = (year: number, closes: LocalDate, today: LocalDate) => ({
   campaignName: defaultCampaignName(year),
   campaignFrom: `${year}-01-01`,
   campaignUntil: year < yearOf(today) ? `${year}-12-31` : closes,
@@ -71,41 +53,6 @@ export function withCampaignOfYear<Values extends CampaignValues & SeasonBasics>
     .some((fields) => canonicalJson(fields) === canonicalJson({ campaignName, campaignFrom, campaignUntil }));
   return isUnchanged ? { ...values, ...suggestCampaign(year, closes, today) } : values;
 }
-
-/**
- * Returns the season form prefilled from an earlier season, shifted by one year. If its campaign ends too early, a new
- * one is suggested.
- */
-export function nextSeasonForm(previous: Season, campaigns: readonly Campaign[]): FieldInput {
-  const year = previous.year + 1;
-  const closes = yearLater(previous.closes);
-  const campaign = campaigns.find(({ id }) => id === previous.campaignId);
-  const endedCampaign = campaign && !canCoverSeason(campaign, { year, closes }) ? campaign : undefined;
-  const withNextYear = (name: string) => name.replaceAll(String(previous.year), String(year));
-  return {
-    kind: previous.kind,
-    name: withNextYear(previous.name),
-    year: String(year),
-    opens: yearLater(previous.opens),
-    closes,
-    ...(previous.councilMeets !== undefined && { councilMeets: yearLater(previous.councilMeets) }),
-    campaign: endedCampaign ? "new" : previous.campaignId,
-    ...(endedCampaign && {
-      // A name without a year would duplicate that of the ended campaign.
-      campaignName: withNextYear(endedCampaign.name) === endedCampaign.name ? "" : withNextYear(endedCampaign.name),
-      campaignFrom: yearLater(endedCampaign.from),
-      campaignUntil: closes,
-    }),
-    flags: String(previous.flagsPerCluster),
-    awards: previous.awards,
-    published: String(previous.daysPublished ?? ""),
-    pledge: pledgeSetting(previous),
-  };
-}
-
-/** The year after a leap year has no 29 February. */
-const yearLater = (day: LocalDate): LocalDate =>
-  `${Number(day.slice(0, 4)) + 1}${day.slice(4).replace("-02-29", "-02-28")}`;
 
 /** The fields that national and provincial seasons share. */
 export function seasonFields(language: Language) {
@@ -250,7 +197,7 @@ export function seasonForm(
 }
 
 /** A campaign that lasted to the end of the judged year is extended for a season that closes in the next. */
-function canCoverSeason(campaign: Campaign, { year, opens, closes }: SeasonBasics): boolean {
+export function canCoverSeason(campaign: Campaign, { year, opens, closes }: SeasonBasics): boolean {
   const isExtendedTo = (day: LocalDate) => yearOf(day) - 1 === year && isInForce(campaign, `${year}-12-31`);
   return [opens, closes].every((day) => day === undefined || isInForce(campaign, day) || isExtendedTo(day));
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { nextSeasonForm } from "#functions/seasons/season.rules.ts";
+import { nextSeasonForm } from "#functions/seasons/suggested-season.rules.ts";
 import { sampleRegistry } from "#test/support/sample-registry.ts";
 
 it.each([
