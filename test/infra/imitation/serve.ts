@@ -5,7 +5,7 @@ import { aReadyAccount } from "../fake-account.ts";
 import { applyTemplate } from "./apply-template.ts";
 import { startImitation } from "./start-imitation.ts";
 
-// Serves the imitation until it is stopped, and prints the variables that lead to it. See README.md.
+// Serves the imitation until it is stopped, and prints the variables that lead to it. See test/rehearsal/README.md.
 
 const aws = aReadyAccount();
 
