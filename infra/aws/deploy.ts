@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { renewAlarmSubscription } from "./deployment/alarm-subscription.ts";
 import { checkDeployment } from "./deployment/check-deployment.ts";
 import { planIdentities } from "./deployment/check-domain.ts";

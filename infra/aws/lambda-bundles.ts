@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest } from "#functions/manifest.ts";
-import { prepareBundleFolder } from "#infra/bundle-cache.ts";
-import { fallbackCredentialProviders, mainFields } from "#infra/bundling.ts";
 import { codeRoot } from "#infra/installation.ts";
-import { prepareEntryFile } from "#infra/routes.ts";
+import { prepareBundleFolder } from "#infra/lambda/bundle-cache.ts";
+import { fallbackCredentialProviders, mainFields } from "#infra/lambda/bundling.ts";
+import { prepareEntryFile } from "#infra/routing/routes.ts";
 
 /*
  * Chunks are split by file: a cold start loads each file that the first page uses, with all that the function's other

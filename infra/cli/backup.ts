@@ -1,8 +1,8 @@
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { makeBackup } from "#infra/local/host/backup/make-backup.ts";
 import { replaceArgument } from "#infra/local/host/backup/restore-backup.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
 const usage = `usage: ${commandLine("backup")} <folder> [${replaceArgument}]

@@ -1,4 +1,4 @@
-import { operatorFunctions } from "#infra/operator-functions.ts";
+import { operatorFunctions } from "#infra/lambda/operator-functions.ts";
 
 /** A subcommand of `suy-ton`. Each does what the npm script of the same name does. */
 export type Command = {

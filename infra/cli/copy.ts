@@ -1,8 +1,8 @@
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { copyBackup } from "#infra/local/host/backup/copy-backup.ts";
 import { replaceArgument } from "#infra/local/host/backup/restore-backup.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 
 const usage = `usage: ${commandLine("copy")} <backup folder> <destination> [${replaceArgument}]
 Copies a backup to USER@HOST:FOLDER, or to a folder on another disk.`;

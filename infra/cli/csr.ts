@@ -4,8 +4,8 @@ import { listStackResources } from "#infra/aws/deployment/deployed-stack.ts";
 import { findStack, productStackName } from "#infra/aws/deployment/find-stack.ts";
 import { asError } from "#infra/aws/deployment/preflight-issue.ts";
 import { invokeDeployed } from "#infra/aws/deployment/stack-functions.ts";
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { CertificateRequestInput, CertificateRequestOutput } from "#schemas/runtime/steps.ts";
 
 async function writeRequest(input: CertificateRequestInput): Promise<void> {

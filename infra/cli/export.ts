@@ -1,13 +1,13 @@
 import { join, resolve } from "node:path";
 import * as z from "zod";
-import { readArguments } from "#infra/command-arguments.ts";
 import { type ExportJob, writeExport } from "#infra/export/write-export.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError, isDiskFullError, StartFailure } from "#infra/local/errors.ts";
 import { isInside, resolveLinks } from "#infra/local/host/data-folder/folder-paths.ts";
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { connectToFolder } from "#infra/local/host/verification-host.ts";
-import { exitOnSignal } from "#infra/signals.js";
+import { readArguments } from "#infra/program/command-arguments.ts";
+import { exitOnSignal } from "#infra/program/signals.js";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { withCount } from "#schemas/values/plural.ts";
 

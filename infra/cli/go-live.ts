@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readArguments } from "#infra/command-arguments.ts";
 import { describeError, StartFailure } from "#infra/local/errors.ts";
 import { readSendingState, writeSendingState } from "#infra/local/host/backup/sending-state.ts";
 import { assertFolderUsable } from "#infra/local/host/data-folder/data-folder.ts";
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { confirmClock } from "#infra/local/host/server/clock-guard.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
 readArguments("go-live");

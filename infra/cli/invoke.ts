@@ -1,11 +1,11 @@
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
+import { operatorFunctions } from "#infra/lambda/operator-functions.ts";
 import { describeError, StartFailure } from "#infra/local/errors.ts";
 import { FolderInUse, lockDataFolder } from "#infra/local/host/data-folder/data-folder.ts";
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { readTextFile } from "#infra/local/host/data-folder/state-files.ts";
 import { invokeOnServer } from "#infra/local/host/server/operator-port.ts";
-import { operatorFunctions } from "#infra/operator-functions.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { parseJsonFile } from "#schemas/values/decode-text.ts";
 
 const usage = `usage: ${commandLine("invoke")} <${operatorFunctions.join(" | ")}> [JSON file]

@@ -10,8 +10,8 @@
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { stopWhenOrphaned } from "../signals.js";
-import { listSkippedBinaries } from "../skipped-binaries.js";
+import { stopWhenOrphaned } from "../program/signals.js";
+import { listSkippedBinaries } from "../program/skipped-binaries.js";
 import { findTool } from "./find-tool.js";
 import { runNpmWithProgress } from "./npm.js";
 import { provideNode } from "./provide-binaries.js";

@@ -1,7 +1,7 @@
 import { enableCompileCache } from "node:module";
 import { join } from "node:path";
-import { readArguments } from "#infra/command-arguments.ts";
 import { codeRoot, isPackaged } from "#infra/installation.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 
 readArguments("start");
 

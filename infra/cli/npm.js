@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { basename, delimiter, dirname } from "node:path";
-import { waitOrKill } from "../signals.js";
+import { waitOrKill } from "../program/signals.js";
 
 const terminalIntervalMs = 1_000;
 const logIntervalMs = 30_000;

@@ -1,5 +1,5 @@
 import { writeSync } from "node:fs";
-import { productVersion } from "#infra/product-version.ts";
+import { productVersion } from "#infra/program/product-version.ts";
 import { commands, type Command } from "./commands.ts";
 
 /** The parsed command line: run a command, print the help or version, or reject the arguments. */

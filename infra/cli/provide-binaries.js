@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
-import { findBinary, installPrefix, platformPackages, thisPlatform } from "../platform-packages.js";
+import { findBinary, installPrefix, platformPackages, thisPlatform } from "../program/platform-packages.js";
 import { runNpmQuietly } from "./npm.js";
 
 /** @typedef {{ readonly platform: string, readonly nodeVersion: string, readonly nodePath: string }} Machine */
@@ -43,7 +43,7 @@ export async function provideDatabase(workFolder, { platform } = thisMachine) {
 }
 
 /**
- * @param {import("../platform-packages.js").PlatformPackage} wanted
+ * @param {import("../program/platform-packages.js").PlatformPackage} wanted
  * @param {string} workFolder
  */
 async function findOrInstall(wanted, workFolder) {

@@ -1,4 +1,4 @@
-import { Interrupted } from "../signals.js";
+import { Interrupted } from "../program/signals.js";
 
 /**
  * Prints why a command could not be started, and sets the exit code.

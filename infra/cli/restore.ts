@@ -1,4 +1,3 @@
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { describeLoss } from "#infra/local/host/backup/describe-loss.ts";
@@ -6,6 +5,7 @@ import { describeNextSteps } from "#infra/local/host/backup/next-steps.ts";
 import { restoreBackup, replaceArgument } from "#infra/local/host/backup/restore-backup.ts";
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { adviseSystemId } from "#infra/local/host/data-folder/system-id.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 
 const usage = `usage: ${commandLine("restore")} <folder of a backup> [${replaceArgument}]
 Puts a backup into DATA_DIR. Existing data is moved aside, and only with the argument "${replaceArgument}".`;

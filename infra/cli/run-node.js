@@ -1,5 +1,5 @@
 import { delimiter, dirname } from "node:path";
-import { runChild } from "../signals.js";
+import { runChild } from "../program/signals.js";
 import { provideDatabase, provideNode } from "./provide-binaries.js";
 
 const commonOptions = [

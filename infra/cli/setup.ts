@@ -1,8 +1,8 @@
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { paths, thisMachine } from "#infra/local/host/server/setup/machine.ts";
 import { setUpServer } from "#infra/local/host/server/setup/set-up-server.ts";
 import { openTerminal } from "#infra/local/host/server/setup/terminal.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { reportFailure } from "./report-failure.js";
 
 const args = readArguments("setup");

@@ -1,4 +1,4 @@
-import { stopWhenOrphaned } from "../signals.js";
+import { stopWhenOrphaned } from "../program/signals.js";
 
 // Preloaded into every command: the launcher cannot forward a SIGKILL.
 stopWhenOrphaned();

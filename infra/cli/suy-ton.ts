@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { stopWhenOrphaned } from "#infra/signals.js";
+import { stopWhenOrphaned } from "#infra/program/signals.js";
 import { exitUnlessRunnable, parseArguments } from "./parse-arguments.ts";
 import { reportFailure } from "./report-failure.js";
 import { runCommand } from "./run-command.ts";

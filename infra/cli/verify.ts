@@ -1,8 +1,8 @@
-import { readArguments } from "#infra/command-arguments.ts";
 import { commandLine } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { invokeOnFolder } from "#infra/local/host/verification-host.ts";
-import { exitOnSignal } from "#infra/signals.js";
+import { readArguments } from "#infra/program/command-arguments.ts";
+import { exitOnSignal } from "#infra/program/signals.js";
 import { VerifyRecordOutput } from "#schemas/audit/verification.ts";
 import { withCount } from "#schemas/values/plural.ts";
 

@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { codeRoot } from "#infra/installation.ts";
-import { listOptionalDependencies, lockedPlatform, supportedPlatforms } from "#infra/platform-packages.js";
+import { listOptionalDependencies, lockedPlatform, supportedPlatforms } from "#infra/program/platform-packages.js";
 
 const platforms = z.enum(["all", "locked"]).parse(process.argv[2]) === "all" ? supportedPlatforms : [lockedPlatform];
 const path = join(codeRoot, "package.json");

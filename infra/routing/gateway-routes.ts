@@ -1,5 +1,5 @@
 import type { FunctionSpec } from "#functions/manifest.ts";
-import { expandRoutes } from "#infra/routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { isGreedy, parameterName, parsePattern, type RoutePattern } from "./router.ts";
 
 /** A route and the name of the function that it invokes. */

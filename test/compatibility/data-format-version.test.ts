@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { productVersion } from "#infra/product-version.ts";
+import { productVersion } from "#infra/program/product-version.ts";
 import {
   currentDataFormat,
   firstVersionByFormat,

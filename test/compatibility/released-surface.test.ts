@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import * as z from "zod";
 import { manifest, type FunctionSpec } from "#functions/manifest.ts";
 import { checkSettings, readRawSettings } from "#infra/aws/settings.ts";
-import { expandRoutes } from "#infra/routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { LinkPurpose } from "#schemas/auth/link.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { importClosure } from "./import-closure.ts";

@@ -174,11 +174,16 @@ export default {
     ),
     forbid(
       "hosts-are-independent",
-      "infra/aws and infra/local share only infra/routing and the files directly in infra/. The local sign-in page also lists the demonstration's people.",
+      "infra/aws and infra/local share only infra/buckets, lambda, program and routing, and the files directly in infra/. The local sign-in page also lists the demonstration's people.",
       { path: "^infra/(aws|local)/" },
       {
         path: "^infra/",
-        pathNot: ["^infra/$1/", "^infra/routing/", "^infra/[^/]+$", "^infra/scenarios/demo/people\\.ts$"],
+        pathNot: [
+          "^infra/$1/",
+          "^infra/(buckets|lambda|program|routing)/",
+          "^infra/[^/]+$",
+          "^infra/scenarios/demo/people\\.ts$",
+        ],
       },
     ),
     forbid("source-imports-no-tests", "The product runs without test/.", { pathNot: "^test/" }, { path: "^test/" }),

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import * as z from "zod";
 import { describeError } from "#infra/local/errors.ts";
-import { exitOnSignal } from "#infra/signals.js";
+import { exitOnSignal } from "#infra/program/signals.js";
 import { guessCauses } from "./causes.ts";
 import { Recording } from "./moves/step.ts";
 import { formatFailure, formatReach, formatStep, formatSteps } from "./report.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { commands } from "#infra/cli/commands.ts";
 import { scriptPath } from "#infra/installation.ts";
-import { operatorFunctions } from "#infra/operator-functions.ts";
+import { operatorFunctions } from "#infra/lambda/operator-functions.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
 
 /** Node can deadlock in `process.exit` while V8 still compiles in the background (nodejs/node#54918). */

@@ -5,9 +5,9 @@ import { codeRoot } from "#infra/installation.ts";
 const launcherPaths = [
   "package.json",
   "infra/cli",
-  "infra/platform-packages.js",
-  "infra/signals.js",
-  "infra/skipped-binaries.js",
+  "infra/program/platform-packages.js",
+  "infra/program/signals.js",
+  "infra/program/skipped-binaries.js",
 ];
 
 /** Copies the part of a checkout that runs before anything is installed. */

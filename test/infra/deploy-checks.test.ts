@@ -11,8 +11,8 @@ import { runPreflightChecks } from "#infra/aws/deployment/preflight.ts";
 import { checkRestoredTable } from "#infra/aws/deployment/restored-table.ts";
 import { checkCopiedSettings, checkOmittedSettings } from "#infra/aws/deployment/setting-changes.ts";
 import { sampleSettings } from "#infra/aws/settings.ts";
-import { expandRoutes } from "#infra/routes.ts";
 import { createMatcher } from "#infra/routing/router.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { accountId, aReadyAccount, aRestoredTable, startFakeAccount } from "./fake-account.ts";
 
 let aws = aReadyAccount();

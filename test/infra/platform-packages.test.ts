@@ -12,7 +12,12 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { provideNode } from "#infra/cli/provide-binaries.js";
 import { codeRoot } from "#infra/installation.ts";
-import { findBinary, listOptionalDependencies, lockedPlatform, platformPackages } from "#infra/platform-packages.js";
+import {
+  findBinary,
+  listOptionalDependencies,
+  lockedPlatform,
+  platformPackages,
+} from "#infra/program/platform-packages.js";
 
 const folder = mkdtempSync(join(tmpdir(), "suy-ton platform-"));
 const mac = platformPackages("darwin-arm64")!;

@@ -2,9 +2,9 @@ import type { Context } from "aws-lambda";
 import { describe, expect, it } from "vitest";
 import { manifest, type FunctionSpec } from "#functions/manifest.ts";
 import { createRouter, parsePathSegments } from "#infra/local/host/gateway/route-table.ts";
-import { expandRoutes } from "#infra/routes.ts";
 import { createDispatcher } from "#infra/routing/dispatch.ts";
 import { deriveGatewayRoutes, maxRoutesPerApi, routesConflict } from "#infra/routing/gateway-routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { anHttpEvent } from "#test/functions/platform/an-http-event.ts";
 import { findPossibleTargets } from "./deployed-routes.ts";
 

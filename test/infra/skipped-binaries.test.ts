@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node
 import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { listSkippedBinaries } from "#infra/skipped-binaries.js";
+import { listSkippedBinaries } from "#infra/program/skipped-binaries.js";
 import { createTestFolder } from "#test/local/s3/test-store.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
 import { copyLauncher } from "./copy-launcher.ts";

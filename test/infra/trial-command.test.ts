@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DeleteObjectCommand, PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { listAllVersions } from "#infra/list-versions.ts";
+import { listAllVersions } from "#infra/buckets/list-versions.ts";
 import { createAccess, operator } from "#infra/local/access.ts";
 import { startS3 } from "#infra/local/emulators/s3/start-s3.ts";
 import { type AccountState, aReadyAccount, startFakeAccount } from "./fake-account.ts";

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { classifyFeedback } from "#functions/jobs/email/bounce.rules.ts";
 import { findFeedback } from "#infra/local/emulators/mail/feedback.ts";
 import { writeSendingState } from "#infra/local/host/backup/sending-state.ts";
-import { toSqsEvent } from "#infra/routes.ts";
+import { toSqsEvent } from "#infra/routing/routes.ts";
 import { closeBrowsers, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { RecordBounceInput } from "#schemas/runtime/steps.ts";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { manifest } from "#functions/manifest.ts";
-import { expandRoutes } from "#infra/routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { type BrowserPage, createBrowser, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { routeOf } from "#test/rehearsal/coverage.ts";
 import type { Visit } from "#test/rehearsal/explore.ts";

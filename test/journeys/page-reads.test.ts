@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import * as z from "zod";
 import { manifest } from "#functions/manifest.ts";
 import type { HostOptions } from "#infra/local/host/host.ts";
-import { expandRoutes } from "#infra/routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { homeUsers, productPages } from "#test/browser/product-pages.ts";
 import { startSeasonCopy } from "#test/browser/season-copy.ts";
 import { routeOf } from "#test/rehearsal/coverage.ts";

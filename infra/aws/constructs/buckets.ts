@@ -12,7 +12,7 @@ import {
   type LifecycleRule,
 } from "aws-cdk-lib/aws-s3";
 import { Construct } from "constructs";
-import { uploadLifecycle } from "#infra/upload-lifecycle.ts";
+import { uploadLifecycle } from "#infra/buckets/upload-lifecycle.ts";
 import { writeOncePrefixes } from "../write-once-prefixes.ts";
 
 interface BucketsProps {

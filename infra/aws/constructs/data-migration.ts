@@ -1,6 +1,6 @@
 import type { IFunction } from "aws-cdk-lib/aws-lambda";
 import type { Construct } from "constructs";
-import { productVersion } from "#infra/product-version.ts";
+import { productVersion } from "#infra/program/product-version.ts";
 import { currentDataFormat, type MigrateDataInput, migrations } from "#schemas/runtime/data-format.ts";
 import { DeploymentStep } from "./deployment-step.ts";
 

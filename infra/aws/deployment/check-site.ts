@@ -1,5 +1,5 @@
 import { manifest, type FunctionSpec } from "#functions/manifest.ts";
-import { expandRoutes } from "#infra/routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { asError } from "./preflight-issue.ts";
 
 /** A GET request, and the function that should answer it. */

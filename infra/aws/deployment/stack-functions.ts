@@ -1,7 +1,7 @@
 import type { StackResourceSummary } from "@aws-sdk/client-cloudformation";
 import { InvokeCommand, LambdaClient } from "@aws-sdk/client-lambda";
 import type { FunctionName } from "#functions/manifest.ts";
-import { readInvocationError } from "#infra/invocation-error.ts";
+import { readInvocationError } from "#infra/lambda/invocation-error.ts";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 
 const invokeTimeoutMs = 120_000;

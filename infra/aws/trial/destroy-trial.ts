@@ -7,7 +7,7 @@ import {
 } from "@aws-sdk/client-cloudformation";
 import { DeleteObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { paginateListExecutions, SFNClient, StopExecutionCommand } from "@aws-sdk/client-sfn";
-import { listAllVersions } from "#infra/list-versions.ts";
+import { listAllVersions } from "#infra/buckets/list-versions.ts";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 import { trialStackName } from "#schemas/runtime/trial.ts";
 import { printLines } from "../deployment/command-line.ts";

@@ -12,7 +12,7 @@ import {
   S3Client,
   S3ServiceException,
 } from "@aws-sdk/client-s3";
-import { listAllVersions } from "#infra/list-versions.ts";
+import { listAllVersions } from "#infra/buckets/list-versions.ts";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
 import type { ExternalS3 } from "#schemas/runtime/external-s3.ts";
 import type { OnCreated } from "../emulators/s3/event-notifier.ts";

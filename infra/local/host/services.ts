@@ -1,7 +1,7 @@
 import type { KeyObject } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { uploadLifecycle } from "#infra/upload-lifecycle.ts";
+import { uploadLifecycle } from "#infra/buckets/upload-lifecycle.ts";
 import type { Access } from "../access.ts";
 import { type DynamodbEmulator, startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { Emulator } from "../emulators/emulator.ts";

@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest } from "#functions/manifest.ts";
-import { readInvocationError } from "#infra/invocation-error.ts";
+import { readInvocationError } from "#infra/lambda/invocation-error.ts";
 import { pendingMigrations } from "#schemas/runtime/data-format.ts";
 import { createAccess } from "../access.ts";
 import { startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";

@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { readArguments } from "#infra/command-arguments.ts";
 import { workFolder } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { assertWritable } from "#infra/local/host/data-folder/writable-folder.ts";
 import { startHost } from "#infra/local/host/host.ts";
-import { exitOnSignal } from "#infra/signals.js";
+import { readArguments } from "#infra/program/command-arguments.ts";
+import { exitOnSignal } from "#infra/program/signals.js";
 import { collectDemoOutput } from "./collect-output.ts";
 import { demoUsers } from "./demo-users.ts";
 import { readDemoNominees } from "./nominees.ts";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import { readArguments } from "#infra/command-arguments.ts";
 import { inDataFolder, startCommandLine, workFolder } from "#infra/installation.ts";
 import { describeError } from "#infra/local/errors.ts";
 import { assertDataFolderWritable, assertWritable } from "#infra/local/host/data-folder/writable-folder.ts";
+import { readArguments } from "#infra/program/command-arguments.ts";
 import { publishedAwardCounts } from "#schemas/catalogue/reports/published-award-counts.ts";
 import type { CompletedScene } from "../demo/scenario.ts";
 import { formatAwardTable, scaleFigures, findTotalMismatches } from "./award-table.ts";

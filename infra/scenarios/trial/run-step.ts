@@ -3,8 +3,8 @@ import * as z from "zod";
 import { type FunctionName, type FunctionSpec, manifest } from "#functions/manifest.ts";
 import { asError } from "#infra/aws/deployment/preflight-issue.ts";
 import type { DeployedTrial } from "#infra/aws/trial/deployed-trial.ts";
-import { expandRoutes } from "#infra/routes.ts";
 import { createMatcher, parsePathSegments } from "#infra/routing/router.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 
 /** Its message is the whole report for the operator. */
 export class StepFailure extends Error {

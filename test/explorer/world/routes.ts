@@ -1,7 +1,7 @@
 import { type FunctionSpec, manifest } from "#functions/manifest.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
-import { expandRoutes } from "#infra/routes.ts";
 import { createMatcher, parsePathSegments } from "#infra/routing/router.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 
 export const allRoutes = Object.values<FunctionSpec>(manifest).flatMap(expandRoutes);
 const match = createMatcher(allRoutes);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { type FunctionSpec, manifest } from "#functions/manifest.ts";
-import { expandRoutes } from "#infra/routes.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 import { closeBrowsers } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";

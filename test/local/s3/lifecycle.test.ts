@@ -1,6 +1,6 @@
 import { ListObjectVersionsCommand, PutObjectCommand } from "@aws-sdk/client-s3";
 import { expect, it } from "vitest";
-import { uploadLifecycle } from "#infra/upload-lifecycle.ts";
+import { uploadLifecycle } from "#infra/buckets/upload-lifecycle.ts";
 import { testBuckets } from "./test-buckets.ts";
 import { startTestStore } from "./test-store.ts";
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { workFolder } from "#infra/installation.ts";
-import { findBinary, platformPackages, thisPlatform } from "#infra/platform-packages.js";
+import { findBinary, platformPackages, thisPlatform } from "#infra/program/platform-packages.js";
 import { StartFailure } from "../../errors.ts";
 
 /** A handle on the supervised dynoxide process, which is replaced when it crashes. */

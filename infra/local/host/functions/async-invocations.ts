@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import type { FunctionSpec } from "#functions/manifest.ts";
-import { toSqsEvent } from "#infra/routes.ts";
+import { toSqsEvent } from "#infra/routing/routes.ts";
 import { StartFailure } from "../../errors.ts";
 import type { VirtualClock } from "../clock.ts";
 import { writeFileAtomically } from "../data-folder/state-files.ts";

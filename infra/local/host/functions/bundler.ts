@@ -6,11 +6,11 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { FunctionSpec } from "#functions/manifest.ts";
-import { prepareBundleFolder } from "#infra/bundle-cache.ts";
-import { fallbackCredentialProviders, mainFields } from "#infra/bundling.ts";
 import { isPackaged } from "#infra/installation.ts";
-import { thisPlatform } from "#infra/platform-packages.js";
-import { prepareEntryFile } from "#infra/routes.ts";
+import { prepareBundleFolder } from "#infra/lambda/bundle-cache.ts";
+import { fallbackCredentialProviders, mainFields } from "#infra/lambda/bundling.ts";
+import { thisPlatform } from "#infra/program/platform-packages.js";
+import { prepareEntryFile } from "#infra/routing/routes.ts";
 import { prebuiltBundle } from "./prebuilt-bundle.ts";
 
 type Functions = Readonly<Record<string, FunctionSpec>>;

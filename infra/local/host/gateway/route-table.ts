@@ -1,6 +1,6 @@
 import type { FunctionSpec } from "#functions/manifest.ts";
-import { expandRoutes } from "#infra/routes.ts";
 import { createMatcher } from "#infra/routing/router.ts";
+import { expandRoutes } from "#infra/routing/routes.ts";
 
 export { parsePathSegments } from "#infra/routing/router.ts";
 

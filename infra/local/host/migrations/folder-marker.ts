@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { productVersion } from "#infra/product-version.ts";
+import { productVersion } from "#infra/program/product-version.ts";
 import { currentDataFormat, FormatMarker, newerFormatMessage } from "#schemas/runtime/data-format.ts";
 import { StartFailure } from "../../errors.ts";
 import { tryParseJson } from "../../try-parse-json.ts";

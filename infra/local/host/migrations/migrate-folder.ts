@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { commandLine } from "#infra/installation.ts";
-import { productVersion } from "#infra/product-version.ts";
+import { productVersion } from "#infra/program/product-version.ts";
 import { ReviewKeysOutput } from "#schemas/audit/signing-keys.ts";
 import {
   currentDataFormat,

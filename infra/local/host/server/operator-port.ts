@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import { operatorFunctions } from "#infra/operator-functions.ts";
+import { operatorFunctions } from "#infra/lambda/operator-functions.ts";
 import { type Access, createAccess } from "../../access.ts";
 import { type Emulator, readRequestBody, startLoopbackServer } from "../../emulators/emulator.ts";
 import { describeError, StartFailure } from "../../errors.ts";

@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from "node:crypto";
-import { toSqsEvent } from "#infra/routes.ts";
+import { toSqsEvent } from "#infra/routing/routes.ts";
 import type { Access } from "../../access.ts";
 import { type Emulator, ServiceError } from "../../emulators/emulator.ts";
 import type { OutgoingMail } from "../../emulators/mail/outgoing.ts";

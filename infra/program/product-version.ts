@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { codeRoot } from "./installation.ts";
+import { codeRoot } from "../installation.ts";
 
 /** The version in package.json. */
 export const productVersion: string = z

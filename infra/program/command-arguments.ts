@@ -1,5 +1,5 @@
 import { exitUnlessRunnable, parseArguments } from "#infra/cli/parse-arguments.ts";
-import { commandLine } from "./installation.ts";
+import { commandLine } from "../installation.ts";
 
 /**
  * Returns the arguments of a command's script. Exits instead if they ask for the help or the version, or hold an

@@ -6,9 +6,9 @@ import type { FunctionSpec } from "#functions/manifest.ts";
 const sourceFolders = ["functions", "schemas", "workflows"];
 const extraInputFiles = [
   "infra/aws/lambda-bundles.ts",
-  "infra/bundling.ts",
+  "infra/lambda/bundling.ts",
   "infra/local/emulators/dynamodb/in-process-client.ts",
-  "infra/routes.ts",
+  "infra/routing/routes.ts",
   "infra/routing/dispatch.ts",
   "infra/routing/router.ts",
   "package-lock.json",
