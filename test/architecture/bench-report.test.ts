@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { highestOf, isMissedCount, type Figure } from "#test/bench/figure.ts";
+import { highestOf, isMissedCount, type Figure } from "#test/bench/support/figure.ts";
 import { formatReport } from "#test/bench/table.ts";
 
 const requests = (subject: string, value: number): Figure => ({

@@ -1,8 +1,8 @@
 import { pollUntil } from "#infra/scenarios/demo/browser.ts";
-import { openLargeVote, sessionId } from "#test/journeys/large-vote.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
-import type { Figure } from "./figure.ts";
-import { median, percentile } from "./percentile.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
+import { openLargeVote, sessionId } from "#test/journeys/votes/large-vote.ts";
+import type { Figure } from "./support/figure.ts";
+import { median, percentile } from "./support/percentile.ts";
 
 const subject = "ballots over HTTP";
 const voters = 30;

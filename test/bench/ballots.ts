@@ -4,8 +4,8 @@ import { seedNominationAtCouncil } from "#test/functions/audit/new-nomination.ts
 import { startEmbeddedStores, stopIdleStores } from "#test/support/embedded-stores.ts";
 import { realStores } from "#test/support/stored-fixture.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";
-import type { Figure } from "./figure.ts";
-import { median, percentile } from "./percentile.ts";
+import type { Figure } from "./support/figure.ts";
+import { median, percentile } from "./support/percentile.ts";
 import { createVotedSession } from "./voted-session.ts";
 
 const subject = "ballots, 60 nominees";

@@ -3,9 +3,9 @@ import { globSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { manifest, type FunctionSpec } from "#functions/manifest.ts";
 import { bundleForLambda } from "#infra/aws/lambda-bundles.ts";
-import { bundleFunctions } from "./bundled-functions.ts";
-import type { Figure } from "./figure.ts";
-import { median } from "./percentile.ts";
+import { bundleFunctions } from "./support/bundled-functions.ts";
+import type { Figure } from "./support/figure.ts";
+import { median } from "./support/percentile.ts";
 
 const subject = "bundles";
 const loads = 9;

@@ -8,13 +8,13 @@ import { filesOfVersion } from "#functions/nominations/documents/file-order.rule
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
-import { createSubmittedNomination } from "#test/journeys/create-nomination.ts";
-import { connectToTables, startSeasonHost, type TableItem } from "#test/journeys/season-host.ts";
+import { createSubmittedNomination } from "#test/journeys/support/create-nomination.ts";
+import { connectToTables, startSeasonHost, type TableItem } from "#test/journeys/support/season-host.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
 import { unscheduledFunctions } from "#test/support/unscheduled-functions.ts";
-import type { Figure } from "./figure.ts";
-import { processGroupPeakMegabytes } from "./process-group-memory.ts";
+import type { Figure } from "./support/figure.ts";
+import { processGroupPeakMegabytes } from "./support/process-group-memory.ts";
 
 /** Exports a stopped folder, and one with ten times its dossiers. Both figures include the function and the database. */
 export async function measureExport(dossiers = 200): Promise<Figure[]> {

@@ -1,5 +1,5 @@
 import { parse } from "node-html-parser";
-import type { Figure } from "./figure.ts";
+import type { Figure } from "./support/figure.ts";
 
 const subject = "first visit";
 /** Target size of the compressed stylesheet. */

@@ -1,9 +1,9 @@
 import { gzipSync } from "node:zlib";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { homeUsers } from "#test/browser/product-pages.ts";
-import { highestOf, type Figure } from "./figure.ts";
-import { startMeteredSeason } from "./metered-season.ts";
+import { homeUsers } from "#test/browser/support/product-pages.ts";
+import { highestOf, type Figure } from "./support/figure.ts";
+import { startMeteredSeason } from "./support/metered-season.ts";
 
 /** Measures each role's home page, with its session lookup, at 1,000 and 100,000 nominations. */
 export const measureHomePages = async (): Promise<Figure[]> => {

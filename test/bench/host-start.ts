@@ -1,7 +1,7 @@
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import type { Figure } from "./figure.ts";
-import { median } from "./percentile.ts";
-import { spawnHost } from "./spawn-host.ts";
+import type { Figure } from "./support/figure.ts";
+import { median } from "./support/percentile.ts";
+import { spawnHost } from "./support/spawn-host.ts";
 
 const subject = "start of the host";
 const starts = 3;

@@ -3,12 +3,12 @@ import { sheetMessages } from "#functions/registry/import/sheet.messages.ts";
 import { cooperativeSheetText } from "#functions/registry/import/workbook.messages.ts";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import type { Figure } from "./figure.ts";
-import { median } from "./percentile.ts";
-import { startGroupCpuTimer } from "./process-group-cpu.ts";
-import { processGroupMegabytes } from "./process-group-memory.ts";
-import { spawnHost } from "./spawn-host.ts";
-import { timeRuns } from "./timed.ts";
+import type { Figure } from "./support/figure.ts";
+import { median } from "./support/percentile.ts";
+import { startGroupCpuTimer } from "./support/process-group-cpu.ts";
+import { processGroupMegabytes } from "./support/process-group-memory.ts";
+import { spawnHost } from "./support/spawn-host.ts";
+import { timeRuns } from "./support/timed.ts";
 
 const subject = "a list of cooperatives";
 /** Roughly the number of cooperatives in Vietnam. */

@@ -2,10 +2,10 @@ import { manifest } from "#functions/manifest.ts";
 import { createRouter, parsePathSegments } from "#infra/local/host/gateway/route-table.ts";
 import { signedInBrowser, createBrowser, type BrowserPage } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { productPages, type ProductPage } from "#test/browser/product-pages.ts";
+import { productPages, type ProductPage } from "#test/browser/support/product-pages.ts";
 import type { ReadMetrics } from "#test/support/read-meter.ts";
-import { highestOf, type Figure } from "./figure.ts";
-import { startMeteredSeason } from "./metered-season.ts";
+import { highestOf, type Figure } from "./support/figure.ts";
+import { startMeteredSeason } from "./support/metered-season.ts";
 
 /** Database read budget of one page, regardless of table size. */
 const targets: Partial<ReadMetrics> = {

@@ -3,9 +3,9 @@ import { demoUsers, demoReviewerFor } from "#infra/scenarios/demo/demo-users.ts"
 import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
-import type { Figure } from "./figure.ts";
-import { percentile } from "./percentile.ts";
-import { timeRuns } from "./timed.ts";
+import type { Figure } from "./support/figure.ts";
+import { percentile } from "./support/percentile.ts";
+import { timeRuns } from "./support/timed.ts";
 
 const samples = 60;
 

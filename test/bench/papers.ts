@@ -10,11 +10,11 @@ import { createAccess, operator } from "#infra/local/access.ts";
 import { startKms } from "#infra/local/emulators/kms/start-kms.ts";
 import { createInMemorySigner } from "#test/functions/adapters/pdf/in-memory-signer.ts";
 import { flagDecision, medalDecision } from "#test/functions/adapters/pdf/sample-decisions.ts";
-import type { Figure } from "./figure.ts";
-import { measureDecisionPdf, measurePeakMemory } from "./measure-decision-pdf.ts";
-import { median } from "./percentile.ts";
-import { timeRuns } from "./timed.ts";
-import { measureTimestampedPdf } from "./timestamped-pdf.ts";
+import { measureDecisionPdf, measurePeakMemory } from "./pdf/measure-decision-pdf.ts";
+import { measureTimestampedPdf } from "./pdf/timestamped-pdf.ts";
+import type { Figure } from "./support/figure.ts";
+import { median } from "./support/percentile.ts";
+import { timeRuns } from "./support/timed.ts";
 
 process.env["FONTS_FOLDER"] = fontsFolder;
 

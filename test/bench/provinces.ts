@@ -14,14 +14,14 @@ import {
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isInForce } from "#schemas/values/dates.ts";
-import { type ProductPage, productPages } from "#test/browser/product-pages.ts";
-import type { SeasonHost } from "#test/journeys/season-host.ts";
+import { type ProductPage, productPages } from "#test/browser/support/product-pages.ts";
+import type { SeasonHost } from "#test/journeys/support/season-host.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import type { ReadMetrics } from "#test/support/read-meter.ts";
-import { type Figure, highestOf } from "./figure.ts";
-import { startMeteredSeason } from "./metered-season.ts";
-import { median } from "./percentile.ts";
-import { timeRuns } from "./timed.ts";
+import { type Figure, highestOf } from "./support/figure.ts";
+import { startMeteredSeason } from "./support/metered-season.ts";
+import { median } from "./support/percentile.ts";
+import { timeRuns } from "./support/timed.ts";
 
 const provinceCount = 34;
 const blocCount = 15;

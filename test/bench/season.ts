@@ -1,9 +1,9 @@
 import { playTayNguyen } from "#infra/scenarios/demo/play-tay-nguyen.ts";
 import { createScenarioContext } from "#infra/scenarios/demo/scenario.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
-import type { Figure } from "./figure.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
 import { measureFirstVisit } from "./first-visit.ts";
 import { measurePagesDuringVote, measureReviewPage } from "./pages.ts";
+import type { Figure } from "./support/figure.ts";
 import { measureTransitions } from "./transitions.ts";
 
 /** Measurements to take after given scenes, while the emailed links still await an answer. */

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { percentile } from "./percentile.ts";
+import { percentile } from "./support/percentile.ts";
 
 /** The requests of a burst start evenly within this time. */
 const burstMs = 3_000;

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { CreateStateMachineCommand, StartExecutionCommand } from "@aws-sdk/client-sfn";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { startEmbeddedStates } from "#test/support/embedded-states.ts";
-import type { Figure } from "./figure.ts";
-import { median } from "./percentile.ts";
+import type { Figure } from "./support/figure.ts";
+import { median } from "./support/percentile.ts";
 
 const subject = "states engine";
 const length = 50;

@@ -1,4 +1,4 @@
-import { isMissedCount, isWithinTarget, type Figure } from "./figure.ts";
+import { isMissedCount, isWithinTarget, type Figure } from "./support/figure.ts";
 
 const headers = ["subject", "figure", "value", "unit", "aim", "within"] as const;
 

@@ -8,7 +8,7 @@ import { formatCsv } from "#functions/platform/pure/files/csv.ts";
 import { cooperativeSheetText } from "#functions/registry/import/workbook.messages.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import type { Figure } from "./figure.ts";
+import type { Figure } from "./support/figure.ts";
 
 const subject = "reading a table";
 const Measured = z.object({ rows: z.int(), milliseconds: z.number(), megabytes: z.number() });

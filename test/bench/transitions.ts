@@ -1,9 +1,9 @@
 import { SFNClient } from "@aws-sdk/client-sfn";
 import type { Host } from "#infra/local/host/host.ts";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
-import { countTransitions } from "#test/journeys/count-transitions.ts";
-import { operatorClientConfig } from "#test/journeys/season-host.ts";
-import type { Figure } from "./figure.ts";
+import { countTransitions } from "#test/journeys/support/count-transitions.ts";
+import { operatorClientConfig } from "#test/journeys/support/season-host.ts";
+import type { Figure } from "./support/figure.ts";
 
 const returnedNomineeId = "htx-dan-len-quy-anh";
 

@@ -8,9 +8,9 @@ import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { makePdf, makeStream } from "#test/functions/adapters/inspection/make-pdf.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import type { Figure } from "./figure.ts";
-import { median } from "./percentile.ts";
-import { timeRuns } from "./timed.ts";
+import type { Figure } from "./support/figure.ts";
+import { median } from "./support/percentile.ts";
+import { timeRuns } from "./support/timed.ts";
 
 const subject = "inspection of uploads";
 const megabyte = 2 ** 20;

@@ -2,11 +2,11 @@
 
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { launchBrowser } from "./browser.ts";
-import { findFramedProblems, findPageProblems } from "./find-page-problems.ts";
-import { openLongBallot } from "./long-ballot.ts";
-import { openBrowserPage, phoneViewport } from "./open-browser-page.ts";
-import { watchPage } from "./watch-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { findFramedProblems, findPageProblems } from "./support/find-page-problems.ts";
+import { openLongBallot } from "./support/long-ballot.ts";
+import { openBrowserPage, phoneViewport } from "./support/open-browser-page.ts";
+import { watchPage } from "./support/watch-page.ts";
 
 const { url, links } = inject("stage");
 const wide = { width: 1280, height: 800 };

@@ -9,9 +9,9 @@ import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { sampleRegistry } from "#test/support/sample-registry.ts";
-import { launchBrowser } from "./browser.ts";
-import { findPageProblems } from "./find-page-problems.ts";
-import { stylesheet } from "./stylesheet.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { findPageProblems } from "./support/find-page-problems.ts";
+import { stylesheet } from "./support/stylesheet.ts";
 
 const provinces = ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"];
 const states: Record<string, string> = {};

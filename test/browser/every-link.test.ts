@@ -10,7 +10,7 @@ import {
   type SimulatedBrowser,
 } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { officerOf } from "./cooperatives.ts";
+import { officerOf } from "./support/cooperatives.ts";
 
 const { url, links } = inject("stage");
 const routes = createRouter(manifest);

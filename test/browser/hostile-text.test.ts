@@ -3,11 +3,11 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { launchBrowser } from "./browser.ts";
-import { officerOf } from "./cooperatives.ts";
-import { findPageProblems } from "./find-page-problems.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
-import { watchPage } from "./watch-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { officerOf } from "./support/cooperatives.ts";
+import { findPageProblems } from "./support/find-page-problems.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
+import { watchPage } from "./support/watch-page.ts";
 
 const stage = inject("stage");
 const as = officerOf("htx-nam-yang");

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, inject, it } from "vitest";
 import * as z from "zod";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
-import { fetchSessionCookie } from "#test/journeys/http-helpers.ts";
+import { fetchSessionCookie } from "#test/journeys/support/http-helpers.ts";
 
 const stage = inject("stage");
 let document: Document;

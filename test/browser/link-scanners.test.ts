@@ -4,11 +4,11 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import type { SeasonHost } from "#test/journeys/season-host.ts";
-import { launchBrowser } from "./browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
-import { startSeasonCopy } from "./season-copy.ts";
-import type { BrowserSeason } from "./seed-browser-season.ts";
+import type { SeasonHost } from "#test/journeys/support/season-host.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
+import { startSeasonCopy } from "./support/season-copy.ts";
+import type { BrowserSeason } from "./support/seed-browser-season.ts";
 
 let host: SeasonHost;
 let stage: BrowserSeason;

@@ -8,10 +8,10 @@ import type { Language } from "#schemas/primitives.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { aViewer } from "#test/support/a-request.ts";
 import { renderPage } from "#test/support/render-component.tsx";
-import { launchBrowser } from "./browser.ts";
-import { preloadPageChecks } from "./find-page-problems.ts";
-import { imitateOldBrowser } from "./old-browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { preloadPageChecks } from "./support/find-page-problems.ts";
+import { imitateOldBrowser } from "./support/old-browser.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 const { url } = inject("stage");
 

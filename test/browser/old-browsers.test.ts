@@ -3,15 +3,15 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
-import { launchBrowser } from "./browser.ts";
-import { chooseFileToCompare } from "./choose-file-to-compare.ts";
-import { officerOf } from "./cooperatives.ts";
-import { findLayoutProblems, findPageProblems } from "./find-page-problems.ts";
-import { mainPages } from "./inspect-pages.ts";
-import { imitateOldBrowser } from "./old-browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
-import { productPages } from "./product-pages.ts";
-import { watchPage } from "./watch-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { chooseFileToCompare } from "./support/choose-file-to-compare.ts";
+import { officerOf } from "./support/cooperatives.ts";
+import { findLayoutProblems, findPageProblems } from "./support/find-page-problems.ts";
+import { mainPages } from "./support/inspect-pages.ts";
+import { imitateOldBrowser } from "./support/old-browser.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
+import { productPages } from "./support/product-pages.ts";
+import { watchPage } from "./support/watch-page.ts";
 
 const stage = inject("stage");
 

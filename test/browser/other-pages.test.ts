@@ -1,5 +1,5 @@
 // @module-tag long
 
-import { inspectPages } from "./inspect-pages.ts";
+import { inspectPages } from "./support/inspect-pages.ts";
 
 inspectPages("other");

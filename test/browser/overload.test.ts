@@ -6,9 +6,9 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { startGatedHost } from "#test/local/host/gated-host.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import { launchBrowser } from "./browser.ts";
-import { findPageProblems } from "./find-page-problems.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { findPageProblems } from "./support/find-page-problems.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 let host: Awaited<ReturnType<typeof startGatedHost>>;
 let browser: Browser;

@@ -2,9 +2,9 @@
 
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
-import { launchBrowser } from "./browser.ts";
-import { inspectPages } from "./inspect-pages.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { inspectPages } from "./support/inspect-pages.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 const stage = inject("stage");
 const maxBytes = 150_000;

@@ -4,8 +4,8 @@ import * as mupdf from "mupdf";
 import { parse } from "node-html-parser";
 import { expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { fetchSessionCookie } from "#test/journeys/http-helpers.ts";
-import { officerOf } from "./cooperatives.ts";
+import { fetchSessionCookie } from "#test/journeys/support/http-helpers.ts";
+import { officerOf } from "./support/cooperatives.ts";
 
 const { url, nominations } = inject("stage");
 

@@ -5,8 +5,8 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { renderPages } from "#test/functions/adapters/pdf/render-pages.ts";
-import { launchBrowser } from "./browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 const { url, links, nominations, sessions, decision } = inject("stage");
 

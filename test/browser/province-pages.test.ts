@@ -4,12 +4,12 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { recordMeeting } from "#infra/scenarios/demo/steps/province.ts";
-import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
-import { launchBrowser } from "./browser.ts";
-import { findPageProblems, preloadPageChecks } from "./find-page-problems.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
-import { browserProvince, type ProvinceRecords, seedBrowserProvince } from "./seed-browser-province.ts";
-import { signInAs } from "./sign-in-as.ts";
+import { type SeasonHost, startSeasonHost } from "#test/journeys/support/season-host.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { findPageProblems, preloadPageChecks } from "./support/find-page-problems.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
+import { browserProvince, type ProvinceRecords, seedBrowserProvince } from "./support/seed-browser-province.ts";
+import { signInAs } from "./support/sign-in-as.ts";
 
 const { alliance, season, bloc, reviewer, leader, proposedOfficer } = browserProvince;
 const checkedMarkup = new Set<string>();

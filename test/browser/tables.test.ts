@@ -7,8 +7,8 @@ import { CellErrorTable } from "#functions/platform/components/documents/spreads
 import { LocatedTable } from "#functions/work/located/located.page.tsx";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { renderPage } from "#test/support/render-component.tsx";
-import { launchBrowser } from "./browser.ts";
-import { stylesheet } from "./stylesheet.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { stylesheet } from "./support/stylesheet.ts";
 
 let browser: Browser;
 beforeAll(async () => {

@@ -7,9 +7,9 @@ import { advanceClockTo, createScenarioContext } from "#infra/scenarios/demo/sce
 import { seedSeasonInProgress } from "#infra/scenarios/demo/seed.ts";
 import { actors } from "#infra/scenarios/tour/progress.ts";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
-import { launchBrowser } from "./browser.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 const folder = join(import.meta.dirname, "../../.readme");
 

@@ -4,12 +4,12 @@ import { readFile } from "node:fs/promises";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
-import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
+import { type SeasonHost, startSeasonHost } from "#test/journeys/support/season-host.ts";
 import { forwardPort } from "#test/support/forward-port.ts";
-import { launchBrowser } from "./browser.ts";
-import { chooseFileToCompare } from "./choose-file-to-compare.ts";
-import { findPageProblems } from "./find-page-problems.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { chooseFileToCompare } from "./support/choose-file-to-compare.ts";
+import { findPageProblems } from "./support/find-page-problems.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 let host: SeasonHost;
 let browser: Browser;

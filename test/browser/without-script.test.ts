@@ -7,10 +7,10 @@ import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { type DossierFile, readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import { launchBrowser } from "./browser.ts";
-import { officerOf } from "./cooperatives.ts";
-import { press, tabTo, type } from "./keyboard.ts";
-import { openBrowserPage } from "./open-browser-page.ts";
+import { launchBrowser } from "./support/browser.ts";
+import { officerOf } from "./support/cooperatives.ts";
+import { press, tabTo, type } from "./support/keyboard.ts";
+import { openBrowserPage } from "./support/open-browser-page.ts";
 
 const stage = inject("stage");
 const award = getAward("MERIT_BCH").name.vi;

@@ -13,8 +13,8 @@ import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
-import { fetchSessionCookie } from "#test/journeys/http-helpers.ts";
-import { startSeasonHost, type SeasonHost } from "#test/journeys/season-host.ts";
+import { fetchSessionCookie } from "#test/journeys/support/http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "#test/journeys/support/season-host.ts";
 import { released } from "./released.ts";
 import { openApiFacts } from "./schema-facts.ts";
 

@@ -40,12 +40,12 @@ const projects: readonly Project[] = [
   { name: "workflows" },
   { name: "infra" },
   { name: "local" },
-  { name: "journeys", options: { globalSetup: ["test/browser/season-folder.ts"] } },
+  { name: "journeys", options: { globalSetup: ["test/browser/support/season-folder.ts"] } },
   {
     name: "browser",
     // These three need only HTTP, not a browser.
-    exclude: hasBrowser ? [] : ["test/browser/!(every-link|papers|programs).test.ts"],
-    options: { globalSetup: ["test/browser/season-folder.ts", "test/browser/shared-season.ts"] },
+    exclude: hasBrowser ? [] : ["test/browser/**/!(every-link|papers|json-api).test.ts"],
+    options: { globalSetup: ["test/browser/support/season-folder.ts", "test/browser/support/shared-season.ts"] },
   },
 ];
 

@@ -18,8 +18,8 @@ import {
   startFakeAccount,
   type AccountState,
 } from "./fake-account.ts";
-import { releasedTemplates } from "./released-stacks.ts";
-import { synthesiseStacks } from "./synthesise-stacks.ts";
+import { releasedTemplates } from "./stack/released-stacks.ts";
+import { synthesiseStacks } from "./stack/synthesise-stacks.ts";
 
 const root = join(import.meta.dirname, "../../");
 

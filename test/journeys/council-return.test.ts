@@ -7,8 +7,8 @@ import { demoNominationId } from "#infra/scenarios/demo/steps/nominate.ts";
 import { playTrial } from "#infra/scenarios/trial/play-trial.ts";
 import { planTrial } from "#infra/scenarios/trial/trial-registry.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import { connectToLocalTrial } from "./local-trial.ts";
-import { indexLagEnv } from "./season-host.ts";
+import { connectToLocalTrial } from "./support/local-trial.ts";
+import { indexLagEnv } from "./support/season-host.ts";
 
 const plan = planTrial("123456", new Date(demoStartMs).toISOString());
 const path = `/nominations/${demoNominationId(plan.seasonId, "FLAG_VCA", plan.unit.name)}`;

@@ -6,7 +6,7 @@ import { demoReviewerFor, demoUsers } from "#infra/scenarios/demo/demo-users.ts"
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
-import { startSeasonHost } from "./season-host.ts";
+import { startSeasonHost } from "./support/season-host.ts";
 
 const has = (name: string) => (form: Form) => form.fields.has(name);
 const postsBack = (page: BrowserPage) => (form: Form) => form.action === page.url.split("?")[0];

@@ -14,7 +14,7 @@ import { playStep, prepareStep } from "#infra/scenarios/tour/steps.ts";
 import { createRun } from "#infra/scenarios/tour/tour-run.ts";
 import { startTestHost } from "#test/local/host/test-host.ts";
 import { sfnClient } from "#test/support/embedded-states.ts";
-import { startSeasonHost } from "./season-host.ts";
+import { startSeasonHost } from "./support/season-host.ts";
 
 async function open(url: string, language = "en") {
   const response = await fetch(url, { headers: { accept: "text/html", "accept-language": language } });

@@ -7,9 +7,9 @@ import { expect, it, onTestFinished } from "vitest";
 import { machineArn } from "#infra/local/host/local-config.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { startStatesProcess } from "#test/support/states-process.ts";
-import { createSubmittedNomination } from "./create-nomination.ts";
-import { postForm, waitForReviewUrl } from "./http-helpers.ts";
-import { indexLagEnv, startSeasonHost } from "./season-host.ts";
+import { createSubmittedNomination } from "./support/create-nomination.ts";
+import { postForm, waitForReviewUrl } from "./support/http-helpers.ts";
+import { indexLagEnv, startSeasonHost } from "./support/season-host.ts";
 
 /** The engine must know the host's address, and the host the engine's. */
 async function findFreePort(): Promise<number> {

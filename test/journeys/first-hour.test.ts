@@ -16,7 +16,7 @@ import { createTempFolder } from "#test/local/host/test-host.ts";
 import { aCertificateChain } from "#test/support/a-certificate-chain.ts";
 import { certificatesToPem, privateKeyToPem } from "#test/support/a-certificate.ts";
 import { aSealPicture } from "#test/support/a-picture.ts";
-import { indexLagEnv } from "./season-host.ts";
+import { indexLagEnv } from "./support/season-host.ts";
 
 const administrator = "lan@lienminh.example";
 const officer = "lap@namyang.example";

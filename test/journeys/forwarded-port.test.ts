@@ -7,8 +7,8 @@ import { actors } from "#infra/scenarios/tour/progress.ts";
 import { draftTourDossier, readSamplePaper, sampleSlot } from "#infra/scenarios/tour/tour-dossier.ts";
 import { createRun } from "#infra/scenarios/tour/tour-run.ts";
 import { forwardPort } from "#test/support/forward-port.ts";
-import { extractCsrfToken, fetchSessionCookie, rawRequest } from "./http-helpers.ts";
-import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+import { extractCsrfToken, fetchSessionCookie, rawRequest } from "./support/http-helpers.ts";
+import { type SeasonHost, startSeasonHost } from "./support/season-host.ts";
 
 let host: SeasonHost;
 let forwarded: Awaited<ReturnType<typeof forwardPort>>;

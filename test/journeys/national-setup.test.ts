@@ -9,7 +9,7 @@ import { type BrowserPage, createBrowser, type SimulatedBrowser } from "#infra/s
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { appointAdministrator, loadBaseRegistry } from "#infra/scenarios/demo/start-demo.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
-import { indexLagEnv } from "./season-host.ts";
+import { indexLagEnv } from "./support/season-host.ts";
 
 const administrator = "lan@lienminh.example";
 const addressOfRow = (index: number) => `can-bo-${index}@lienminh.example`;

@@ -6,7 +6,7 @@ import { startHost } from "#infra/local/host/host.ts";
 import { type BrowserPage, signedInBrowser, type SimulatedBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { appointAdministrator, loadBaseRegistry } from "#infra/scenarios/demo/start-demo.ts";
-import { startSeasonCopy } from "#test/browser/season-copy.ts";
+import { startSeasonCopy } from "#test/browser/support/season-copy.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 
 let copy: Awaited<ReturnType<typeof startSeasonCopy>>;

@@ -8,8 +8,8 @@ import { createScenarioContext } from "#infra/scenarios/demo/scenario.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { castByMail, openSession } from "#infra/scenarios/demo/steps/vote.ts";
-import { createSubmittedNomination } from "./create-nomination.ts";
-import { startSeasonHost } from "./season-host.ts";
+import { createSubmittedNomination } from "./support/create-nomination.ts";
+import { startSeasonHost } from "./support/season-host.ts";
 
 const hasNameField = ({ fields }: Form) => fields.has("name");
 const nominees = ["htx-nam-yang", "htx-dan-len-quy-anh"] as const;

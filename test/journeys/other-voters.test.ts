@@ -11,7 +11,7 @@ import { loadDemoProvince } from "#infra/scenarios/demo/start-demo.ts";
 import { demoNominationId } from "#infra/scenarios/demo/steps/nominate.ts";
 import { openSession, type SessionPlan } from "#infra/scenarios/demo/steps/vote.ts";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
-import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+import { type SeasonHost, startSeasonHost } from "./support/season-host.ts";
 
 let host: SeasonHost;
 beforeAll(async () => {

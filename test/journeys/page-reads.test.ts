@@ -6,16 +6,16 @@ import * as z from "zod";
 import { manifest } from "#functions/manifest.ts";
 import type { HostOptions } from "#infra/local/host/host.ts";
 import { expandRoutes } from "#infra/routing/routes.ts";
-import { homeUsers, productPages } from "#test/browser/product-pages.ts";
-import { startSeasonCopy } from "#test/browser/season-copy.ts";
+import { homeUsers, productPages } from "#test/browser/support/product-pages.ts";
+import { startSeasonCopy } from "#test/browser/support/season-copy.ts";
 import { routeOf } from "#test/rehearsal/coverage.ts";
 import type { Visit } from "#test/rehearsal/explore.ts";
 import { buildEarlierYears } from "#test/support/earlier-years.ts";
 import { cloneRecords } from "#test/support/many-records.ts";
 import { unscheduledFunctions } from "#test/support/unscheduled-functions.ts";
-import { findEveryPage, openPage } from "./find-every-page.ts";
-import { seedOtherPages, storeBounces, storeItems } from "./page-reads-records.ts";
-import type { SeasonHost } from "./season-host.ts";
+import { findEveryPage, openPage } from "./support/find-every-page.ts";
+import { seedOtherPages, storeBounces, storeItems } from "./support/page-reads-records.ts";
+import type { SeasonHost } from "./support/season-host.ts";
 
 /** With `many`, every list is longer than its page. Objections are copied with their nominations. */
 const storedNominations = { few: 1_000, many: 6_000 };

@@ -7,9 +7,9 @@ import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { castByMail, openSession } from "#infra/scenarios/demo/steps/vote.ts";
-import { createSubmittedNomination, type TestNomination } from "./create-nomination.ts";
-import { postForm, waitForReviewUrl } from "./http-helpers.ts";
-import { startSeasonHost, type SeasonHost } from "./season-host.ts";
+import { createSubmittedNomination, type TestNomination } from "./support/create-nomination.ts";
+import { postForm, waitForReviewUrl } from "./support/http-helpers.ts";
+import { startSeasonHost, type SeasonHost } from "./support/season-host.ts";
 
 const day = 86_400_000;
 const reviewer = demoUsers.reviewerIn["Gia Lai"];

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser, type SimulatedBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers, tourActors } from "#infra/scenarios/demo/demo-users.ts";
-import { startSeasonCopy } from "#test/browser/season-copy.ts";
+import { startSeasonCopy } from "#test/browser/support/season-copy.ts";
 import { allRoutes } from "#test/explorer/world/routes.ts";
 import { findPrintProblems } from "#test/support/printed-workbook.ts";
 

@@ -10,8 +10,8 @@ import { maxBodyBytes } from "#infra/local/host/gateway/limited-body.ts";
 import { apiKeyPrefix } from "#schemas/auth/api-key.ts";
 import { playProgram } from "#test/rehearsal/program-case.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
-import { createDraftNomination } from "./create-nomination.ts";
-import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+import { createDraftNomination } from "./support/create-nomination.ts";
+import { type SeasonHost, startSeasonHost } from "./support/season-host.ts";
 
 let host: SeasonHost;
 beforeAll(async () => {

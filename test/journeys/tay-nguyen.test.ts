@@ -22,8 +22,8 @@ import { NominationEvent } from "#schemas/nominations/event.ts";
 import { findChainBreak } from "#schemas/values/audit-chain.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isWorkingDay } from "#schemas/values/working-days.ts";
-import { countTransitions } from "./count-transitions.ts";
-import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./season-host.ts";
+import { countTransitions } from "./support/count-transitions.ts";
+import { startSeasonHost, operatorClientConfig, type SeasonHost } from "./support/season-host.ts";
 
 const run = promisify(execFile);
 const maxTransitions = 15;

@@ -7,7 +7,7 @@ import { readProgress, type StepName } from "#infra/scenarios/tour/progress.ts";
 import { playStep, prepareStep } from "#infra/scenarios/tour/steps.ts";
 import { createRun, type TourRun } from "#infra/scenarios/tour/tour-run.ts";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
-import { type SeasonHost, startSeasonHost } from "./season-host.ts";
+import { type SeasonHost, startSeasonHost } from "./support/season-host.ts";
 
 let host: SeasonHost;
 beforeAll(async () => {

@@ -2,8 +2,8 @@
 
 import { expect, it } from "vitest";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
-import { createSubmittedNomination } from "./create-nomination.ts";
-import { startSeasonHost } from "./season-host.ts";
+import { createSubmittedNomination } from "./support/create-nomination.ts";
+import { startSeasonHost } from "./support/season-host.ts";
 
 const dayMs = 86_400_000;
 

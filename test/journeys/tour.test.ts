@@ -10,7 +10,7 @@ import { buildTourDossier } from "#infra/scenarios/tour/tour-dossier.ts";
 import { createRun } from "#infra/scenarios/tour/tour-run.ts";
 import { findTourYear, openTourSeason } from "#infra/scenarios/tour/tour-season.ts";
 import { unpackOldFolder } from "#test/local/migrations/old-folder.ts";
-import { startSeasonHost } from "./season-host.ts";
+import { startSeasonHost } from "./support/season-host.ts";
 
 it("finishes the tour several times, each for a year in which its nominee has no flag", async () => {
   await using host = await startSeasonHost();

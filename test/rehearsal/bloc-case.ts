@@ -2,9 +2,9 @@ import { type BrowserPage, signedInBrowser } from "#infra/scenarios/demo/browser
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { submitNomination, uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
-import { createDraftNomination } from "#test/journeys/create-nomination.ts";
-import { giaLaiSeason, loadProvincialSeason } from "#test/journeys/provincial-season.ts";
-import type { SeasonHost } from "#test/journeys/season-host.ts";
+import { giaLaiSeason, loadProvincialSeason } from "#test/journeys/provinces/provincial-season.ts";
+import { createDraftNomination } from "#test/journeys/support/create-nomination.ts";
+import type { SeasonHost } from "#test/journeys/support/season-host.ts";
 import { aSealPicture } from "#test/support/a-picture.ts";
 import { accepted, submit } from "./cases.ts";
 

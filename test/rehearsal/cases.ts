@@ -13,9 +13,9 @@ import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts";
-import { officerOf } from "#test/browser/cooperatives.ts";
-import type { BrowserSeason } from "#test/browser/seed-browser-season.ts";
-import { createSubmittedNomination } from "#test/journeys/create-nomination.ts";
+import { officerOf } from "#test/browser/support/cooperatives.ts";
+import type { BrowserSeason } from "#test/browser/support/seed-browser-season.ts";
+import { createSubmittedNomination } from "#test/journeys/support/create-nomination.ts";
 import { anAuthenticator } from "#test/support/an-authenticator.ts";
 
 export const administrator = "quantri@lmhtxvn.example";

@@ -3,7 +3,7 @@ import { manifest, type FunctionSpec } from "#functions/manifest.ts";
 import { createRouter, parsePathSegments } from "#infra/local/host/gateway/route-table.ts";
 import type { GatewayRoute } from "#infra/routing/gateway-routes.ts";
 import { expandRoutes } from "#infra/routing/routes.ts";
-import { findPossibleTargets } from "#test/infra/deployed-routes.ts";
+import { findPossibleTargets } from "#test/infra/stack/deployed-routes.ts";
 import type { DeployedFunction } from "./assembly.ts";
 import type { RuntimeReply } from "./lambda-runtime.ts";
 

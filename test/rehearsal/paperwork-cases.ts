@@ -11,10 +11,10 @@ import {
   sendSubmission,
   uploadForSubmission,
 } from "#infra/scenarios/demo/steps/submission.ts";
-import { officerOf } from "#test/browser/cooperatives.ts";
-import { createSubmittedNomination } from "#test/journeys/create-nomination.ts";
-import { createProvincialNomination, loadProvincialSeason } from "#test/journeys/provincial-season.ts";
-import type { SeasonHost } from "#test/journeys/season-host.ts";
+import { officerOf } from "#test/browser/support/cooperatives.ts";
+import { createProvincialNomination, loadProvincialSeason } from "#test/journeys/provinces/provincial-season.ts";
+import { createSubmittedNomination } from "#test/journeys/support/create-nomination.ts";
+import type { SeasonHost } from "#test/journeys/support/season-host.ts";
 import { aSealPicture } from "#test/support/a-picture.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
 import { playBlocMeeting } from "./bloc-case.ts";

@@ -3,8 +3,8 @@ import { DraftResponse, UploadResponse } from "#functions/api/drafts/draft-opera
 import { pollUntil, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { makeApiKey } from "#infra/scenarios/demo/steps/api-key.ts";
-import { officerOf } from "#test/browser/cooperatives.ts";
-import type { SeasonHost } from "#test/journeys/season-host.ts";
+import { officerOf } from "#test/browser/support/cooperatives.ts";
+import type { SeasonHost } from "#test/journeys/support/season-host.ts";
 import { accepted } from "./cases.ts";
 
 const unit = "htx-nam-yang";

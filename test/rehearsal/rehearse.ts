@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { exitOnSignal } from "#infra/program/signals.js";
 import { closeBrowsers } from "#infra/scenarios/demo/browser.ts";
-import { readDeployedRoutes } from "#test/infra/deployed-routes.ts";
+import { readDeployedRoutes } from "#test/infra/stack/deployed-routes.ts";
 import { readDeployedFunctions, synthesise } from "./assembly.ts";
 import { createCoverage } from "./coverage.ts";
 import { createFunctionProcesses } from "./function-processes.ts";

@@ -3,8 +3,8 @@ import { expect } from "vitest";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { demoYearStartMs } from "#infra/scenarios/demo/play-year.ts";
 import { demoStartMs, loadDemoProvince } from "#infra/scenarios/demo/start-demo.ts";
-import type { RawResponse } from "#test/journeys/http-helpers.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
+import type { RawResponse } from "#test/journeys/support/http-helpers.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
 import { createReplayer, type Replayer } from "./replayer.ts";
 import { readRecording, type RequestStep } from "./steps.ts";
 

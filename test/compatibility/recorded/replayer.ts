@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { createCookieJar } from "#infra/local/host/gateway/cookie-jar.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
-import { fetchSessionCookie, rawRequest } from "#test/journeys/http-helpers.ts";
-import type { SeasonHost } from "#test/journeys/season-host.ts";
+import { fetchSessionCookie, rawRequest } from "#test/journeys/support/http-helpers.ts";
+import type { SeasonHost } from "#test/journeys/support/season-host.ts";
 import { makeStandInFile } from "./stand-in-file.ts";
 import { type LinkStep, type RequestStep, uploadPath } from "./steps.ts";
 

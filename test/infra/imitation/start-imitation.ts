@@ -8,7 +8,7 @@ import { parseContextPairs } from "#infra/aws/deployment/command-line.ts";
 import { readRawSettings } from "#infra/aws/settings.ts";
 import { noAwsFilesEnv } from "#test/support/child-env.ts";
 import { startFakeAccount, type AccountState } from "../fake-account.ts";
-import { synthesiseStacks } from "../synthesise-stacks.ts";
+import { synthesiseStacks } from "../stack/synthesise-stacks.ts";
 import { applyTemplate, type Templates } from "./apply-template.ts";
 
 type Values = Readonly<Record<string, string | undefined>>;

@@ -7,7 +7,7 @@ import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { accepted, submit } from "#test/rehearsal/cases.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
 
 type Fields = Readonly<Record<string, string>>;
 

@@ -6,9 +6,9 @@ import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { castByMail, openSession } from "#infra/scenarios/demo/steps/vote.ts";
-import { createSubmittedNomination, type TestNomination } from "../create-nomination.ts";
-import { postForm, waitForReviewUrl } from "../http-helpers.ts";
-import { type SeasonHost, startSeasonHost } from "../season-host.ts";
+import { createSubmittedNomination, type TestNomination } from "../support/create-nomination.ts";
+import { postForm, waitForReviewUrl } from "../support/http-helpers.ts";
+import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 
 const title = "Hội đồng xét Bằng khen, có người chưa đủ điều kiện";
 const reason = "Chưa đủ năm năm công tác.";

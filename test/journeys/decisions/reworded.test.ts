@@ -6,8 +6,8 @@ import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { submit } from "#test/rehearsal/cases.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
-import { startSeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
+import { startSeasonHost } from "../support/season-host.ts";
 
 it("issues a reworded line that passes verification", async () => {
   await using host = await startSeasonHost();

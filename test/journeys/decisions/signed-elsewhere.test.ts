@@ -9,9 +9,9 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { accepted, submit } from "#test/rehearsal/cases.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
 import { exportHost, readTable } from "../export/exported-files.ts";
-import { indexLagEnv, type SeasonHost, startSeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
+import { indexLagEnv, type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 import { draftCorrection } from "./draft-correction.ts";
 import { approve, approveNominee, externalEnv, hasNumberField, officeFor, todayOn } from "./office.ts";
 

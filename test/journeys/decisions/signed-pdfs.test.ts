@@ -20,7 +20,7 @@ import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { linkRoutes } from "#schemas/routes/link-routes.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { unpackOldFolder } from "#test/local/migrations/old-folder.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
 
 async function withHost<Result>(dataDir: string, act: (host: Host) => Promise<Result>): Promise<Result> {
   closeBrowsers();

@@ -2,7 +2,7 @@ import { vi } from "vitest";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { routeOf } from "#test/rehearsal/coverage.ts";
-import type { SeasonHost, TableItem } from "../season-host.ts";
+import type { SeasonHost, TableItem } from "../support/season-host.ts";
 
 /** What the doubled requests have shown so far. */
 export type DoubleClickLog = {

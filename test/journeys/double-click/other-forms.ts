@@ -4,12 +4,12 @@ import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
-import { officerOf } from "#test/browser/cooperatives.ts";
-import type { BrowserSeason } from "#test/browser/seed-browser-season.ts";
-import { draftNomineeList } from "#test/browser/send-list.ts";
+import { officerOf } from "#test/browser/support/cooperatives.ts";
+import type { BrowserSeason } from "#test/browser/support/seed-browser-season.ts";
+import { draftNomineeList } from "#test/browser/support/send-list.ts";
 import { accepted, administrator, submit } from "#test/rehearsal/cases.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
-import type { SeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 
 type Fields = Readonly<Record<string, string | readonly string[]>>;
 

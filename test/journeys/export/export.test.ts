@@ -10,12 +10,12 @@ import * as mupdf from "mupdf";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeExport } from "#infra/export/write-export.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { startSeasonCopy } from "#test/browser/season-copy.ts";
-import type { BrowserSeason } from "#test/browser/seed-browser-season.ts";
+import { startSeasonCopy } from "#test/browser/support/season-copy.ts";
+import type { BrowserSeason } from "#test/browser/support/seed-browser-season.ts";
 import { aReadyAccount, startFakeAccount } from "#test/infra/fake-account.ts";
 import { createTempFolder } from "#test/local/host/test-host.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
-import type { SeasonHost } from "../season-host.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 import { type ExportedFiles, exportHost, readExport, readTable } from "./exported-files.ts";
 import { collectStoredSecrets, plantSecrets } from "./secrets.ts";
 

@@ -7,11 +7,11 @@ import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { answerObjection, fileObjection } from "#infra/scenarios/demo/steps/objections.ts";
 import { hasField, postForm } from "#infra/scenarios/demo/steps/province.ts";
 import { createSampleScan } from "#infra/scenarios/demo/steps/submission.ts";
-import type { BrowserSeason } from "#test/browser/seed-browser-season.ts";
+import type { BrowserSeason } from "#test/browser/support/seed-browser-season.ts";
 import { accepted, submit } from "#test/rehearsal/cases.ts";
-import { createDraftNomination, createSubmittedNomination } from "../create-nomination.ts";
 import { officerOf } from "../provinces/province-steps.ts";
-import type { SeasonHost } from "../season-host.ts";
+import { createDraftNomination, createSubmittedNomination } from "../support/create-nomination.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 
 const secret = {
   objector: "Kpă Bímậtmột",

@@ -5,8 +5,8 @@ import { type FunctionSpec, manifest } from "#functions/manifest.ts";
 import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
-import { extractCsrfToken, fetchSessionCookie, rawRequest } from "../http-helpers.ts";
-import { type SeasonHost, startSeasonHost } from "../season-host.ts";
+import { extractCsrfToken, fetchSessionCookie, rawRequest } from "../support/http-helpers.ts";
+import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 import { giaLai, officerOf } from "./province-steps.ts";
 import { type ProvinceRecords, secret, seedOutsiders, seedProvince } from "./seed-province.ts";
 

@@ -5,7 +5,7 @@ import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { completeDossier, draftNomination, submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
-import type { SeasonHost } from "../season-host.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 
 export const officerOf = (unitId: string): string => readDemoNominees().find(({ id }) => id === unitId)!.contact.email;
 

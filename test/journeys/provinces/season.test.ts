@@ -9,7 +9,7 @@ import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { castByMail, openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { renderPages } from "#test/functions/adapters/pdf/render-pages.ts";
-import { type SeasonHost, startSeasonHost } from "../season-host.ts";
+import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 import { giaLai, nominate, openAs, submitAs } from "./province-steps.ts";
 
 const { officer, reviewer, seasonId } = giaLai;

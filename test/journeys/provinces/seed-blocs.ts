@@ -1,6 +1,6 @@
 import { openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { SeasonHost } from "../season-host.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 import { giaLai, nominate, officerOf, submitAs } from "./province-steps.ts";
 
 /** Gives Gia Lai two blocs with `name` in their names: one is voting, and one has met. */

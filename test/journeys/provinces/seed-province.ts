@@ -4,8 +4,8 @@ import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision } from "#infra/scenarios/demo/steps/sign.ts";
 import { drawSubmission, packBundle, recordAnswer, sendAsScan } from "#infra/scenarios/demo/steps/submission.ts";
 import { openSession } from "#infra/scenarios/demo/steps/vote.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
-import type { SeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 import { giaLai, nominate, submitAs } from "./province-steps.ts";
 import { seedBlocs } from "./seed-blocs.ts";
 

@@ -8,7 +8,7 @@ import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { playTayNguyen } from "#infra/scenarios/demo/play-tay-nguyen.ts";
 import { demoNominationId } from "#infra/scenarios/demo/steps/nominate.ts";
 import { createSampleScan } from "#infra/scenarios/demo/steps/submission.ts";
-import { type SeasonHost, startSeasonHost } from "../season-host.ts";
+import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 
 const season = "co-thi-dua-2022";
 const nominees = readDemoNominees();

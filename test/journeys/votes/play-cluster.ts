@@ -5,8 +5,8 @@ import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { createScenarioContext } from "#infra/scenarios/demo/scenario.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { openSession } from "#infra/scenarios/demo/steps/vote.ts";
-import { createSubmittedNomination } from "../create-nomination.ts";
-import type { SeasonHost } from "../season-host.ts";
+import { createSubmittedNomination } from "../support/create-nomination.ts";
+import type { SeasonHost } from "../support/season-host.ts";
 import { voteByMail, type KnownBallot, type ChoicePicker } from "./ballots.ts";
 
 const voters = Object.values(demoUsers.voters);

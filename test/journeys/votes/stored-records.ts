@@ -8,7 +8,7 @@ import {
   SFNClient,
 } from "@aws-sdk/client-sfn";
 import { localConfig } from "#infra/local/host/local-config.ts";
-import { operatorClientConfig, type SeasonHost } from "../season-host.ts";
+import { operatorClientConfig, type SeasonHost } from "../support/season-host.ts";
 
 /** A stored value and its location. */
 export type StoredRecord = { readonly where: string; readonly value: unknown };

@@ -9,7 +9,7 @@ import { closeBrowsers, signedInBrowser } from "#infra/scenarios/demo/browser.ts
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { createScenarioContext } from "#infra/scenarios/demo/scenario.ts";
 import { seedSeasonInProgress } from "#infra/scenarios/demo/seed.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
 import { createTempFolder } from "../host/test-host.ts";
 

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { draftNomination, submitNomination, uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts";
-import { buildProposal } from "#test/journeys/create-nomination.ts";
-import { type SeasonHost, startSeasonHost } from "#test/journeys/season-host.ts";
+import { buildProposal } from "#test/journeys/support/create-nomination.ts";
+import { type SeasonHost, startSeasonHost } from "#test/journeys/support/season-host.ts";
 
 let host: SeasonHost;
 beforeAll(async () => {

@@ -4,8 +4,8 @@ import { expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { draftNomination, uploadFiles, waitForFileChecks } from "#infra/scenarios/demo/steps/nominate.ts";
 import { resendUnscannedFiles } from "#infra/scenarios/trial/resend-uploads.ts";
-import { buildProposal } from "#test/journeys/create-nomination.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
+import { buildProposal } from "#test/journeys/support/create-nomination.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
 
 const scanLagMs = 3_600_000;
 

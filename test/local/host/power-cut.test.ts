@@ -11,7 +11,7 @@ import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "#infra/scenario
 import { submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { issueSubmissionByMail } from "#infra/scenarios/demo/steps/submission.ts";
-import { createDraftNomination } from "#test/journeys/create-nomination.ts";
+import { createDraftNomination } from "#test/journeys/support/create-nomination.ts";
 import { readRows } from "../migrations/old-folder.ts";
 import { createTempFolder } from "./test-host.ts";
 

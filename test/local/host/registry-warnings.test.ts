@@ -2,7 +2,7 @@
 
 import { expect, it, vi } from "vitest";
 import { loadDemoProvince } from "#infra/scenarios/demo/start-demo.ts";
-import { startSeasonHost } from "#test/journeys/season-host.ts";
+import { startSeasonHost } from "#test/journeys/support/season-host.ts";
 
 it("warns of a mistyped key in an operator's registry file, and of nothing in the shipped ones", async () => {
   const printError = vi.spyOn(console, "error");

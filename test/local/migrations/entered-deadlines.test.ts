@@ -6,8 +6,8 @@ import { closeBrowsers, signedInBrowser } from "#infra/scenarios/demo/browser.ts
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { Nomination } from "#schemas/nominations/nomination.ts";
 import { endOfDay } from "#schemas/values/dates.ts";
-import { advanceToNoon, enterDeadlineFromTomorrow } from "#test/journeys/deadline-steps.ts";
-import { postForm, waitForReviewUrl } from "#test/journeys/http-helpers.ts";
+import { advanceToNoon, enterDeadlineFromTomorrow } from "#test/journeys/deadlines/deadline-steps.ts";
+import { postForm, waitForReviewUrl } from "#test/journeys/support/http-helpers.ts";
 import { readRows, unpackOldFolder } from "./old-folder.ts";
 
 const returnedId = "n-yz926phiqzme88fl";

@@ -13,9 +13,9 @@ import { draftDecision, signByLink } from "#infra/scenarios/demo/steps/sign.ts";
 import { castByMail } from "#infra/scenarios/demo/steps/vote.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { Nomination } from "#schemas/nominations/nomination.ts";
-import { buildProposal } from "#test/journeys/create-nomination.ts";
-import { advanceToNoon, voteToday } from "#test/journeys/deadline-steps.ts";
-import { findEmailedLinks } from "#test/journeys/http-helpers.ts";
+import { advanceToNoon, voteToday } from "#test/journeys/deadlines/deadline-steps.ts";
+import { buildProposal } from "#test/journeys/support/create-nomination.ts";
+import { findEmailedLinks } from "#test/journeys/support/http-helpers.ts";
 import { readRows, unpackOldFolder } from "./old-folder.ts";
 
 const objectedId = "n-sd3oqz6pxbkvvklt";

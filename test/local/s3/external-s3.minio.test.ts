@@ -6,7 +6,7 @@ import { startHost } from "#infra/local/host/host.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "#infra/scenarios/demo/start-demo.ts";
-import { createDraftNomination } from "#test/journeys/create-nomination.ts";
+import { createDraftNomination } from "#test/journeys/support/create-nomination.ts";
 import { startMinio } from "./minio.ts";
 import { createS3Client, createTestFolder } from "./test-store.ts";
 

@@ -13,7 +13,7 @@ import { submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
 import { issueSubmissionByMail } from "#infra/scenarios/demo/steps/submission.ts";
-import { createDraftNomination } from "#test/journeys/create-nomination.ts";
+import { createDraftNomination } from "#test/journeys/support/create-nomination.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
 import { createTestFolder } from "../s3/test-store.ts";
 import { playWithDeliveredMail } from "./delivered-mail-only.ts";

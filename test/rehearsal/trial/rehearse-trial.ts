@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { smallestMemoryMb } from "#infra/aws/settings.ts";
 import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { trialStackName } from "#schemas/runtime/trial.ts";
-import { readDeployedRoutes } from "#test/infra/deployed-routes.ts";
+import { readDeployedRoutes } from "#test/infra/stack/deployed-routes.ts";
 import { readDeployedFunctions, synthesise } from "../assembly.ts";
 import { createCoverage } from "../coverage.ts";
 import { createFunctionProcesses } from "../function-processes.ts";

@@ -11,7 +11,7 @@ import { loadBaseRegistry } from "#infra/scenarios/demo/start-demo.ts";
 import { createFaultProxies, forwardRequest } from "#infra/scenarios/faults/fault-proxies.ts";
 import { trialStackName } from "#schemas/runtime/trial.ts";
 import { aReadyAccount, startFakeAccount } from "#test/infra/fake-account.ts";
-import { runTrialCommand } from "#test/infra/run-trial-command.ts";
+import { runTrialCommand } from "#test/infra/trial/run-trial-command.ts";
 import { readAccount } from "../iam/account.ts";
 
 /** A Sunday. The first run crosses midnight and New Year. */

@@ -3,7 +3,7 @@
 import * as mupdf from "mupdf";
 import { expect, it } from "vitest";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
-import { renderDecisionWithPdfkit } from "#test/bench/pdfkit-decision.ts";
+import { renderDecisionWithPdfkit } from "#test/bench/pdf/pdfkit-decision.ts";
 import { flagDecision, medalDecision } from "./sample-decisions.ts";
 
 /** Returns a PDF's page count and its sorted characters, which do not depend on line breaks. */

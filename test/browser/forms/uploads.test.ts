@@ -1,0 +1,157 @@
+// @module-tag premerge
+
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, it } from "vitest";
+import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
+import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
+import { launchBrowser } from "../support/browser.ts";
+import { officerOf } from "../support/cooperatives.ts";
+import { findPageProblems } from "../support/find-page-problems.ts";
+import { openBrowserPage } from "../support/open-browser-page.ts";
+import { watchPage } from "../support/watch-page.ts";
+
+const stage = inject("stage");
+const files = `/nominations/${stage.nominations.draft}/files`;
+const as = officerOf("htx-van-tai-dien-hong");
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchBrowser();
+});
+afterAll(() => browser.close());
+
+const fileInput = "#minutes-file";
+
+it("uploads a file when it is chosen, shows progress, then the page with the accepted file", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  const { consoleErrors } = watchPage(page);
+  const held = Promise.withResolvers<undefined>();
+  await page.route(stage.store, async (route) => {
+    await held.promise;
+    await route.continue();
+  });
+  const minutes = readSampleDossier("htx-van-tai-dien-hong", "FLAG_VCA").find(({ slot }) => slot === "minutes");
+  await page.goto(files);
+  await page.locator(fileInput).setInputFiles({
+    name: "Biên bản “họp” số 1 – bản đẹp.pdf",
+    mimeType: "application/pdf",
+    buffer: Buffer.from(minutes!.bytes),
+  });
+  await page.locator("progress").waitFor();
+  expect(await page.locator("[role=status]").textContent()).toContain("Đang tải lên");
+  expect(await page.locator("#evidence-file").isDisabled()).toBe(true);
+  expect(await findPageProblems(page)).toEqual([]);
+  held.resolve(undefined);
+  await page.locator("#minutes .notice.done:focus").waitFor();
+  expect(await page.locator("#minutes .file").textContent()).toContain("Biên bản “họp” số 1 – bản đẹp.pdf");
+  expect(consoleErrors).toEqual([]);
+});
+
+it("explains why a file was rejected and offers the upload field again", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await page.goto(`${files}?open=tax-confirmation`);
+  await page.locator("#tax-confirmation-file").setInputFiles({
+    name: "xac-nhan.pdf",
+    mimeType: "application/pdf",
+    buffer: Buffer.from("<html><script>alert(1)</script></html>"),
+  });
+  const notice = page.locator("#tax-confirmation .notice.problem:focus");
+  await notice.waitFor();
+  expect(await notice.textContent()).toMatch(/xac-nhan\.pdf.*PDF/s);
+  expect(await page.locator("#tax-confirmation-file").count()).toBe(1);
+});
+
+it("uploads several pages in name order, even after the presigned form expired, and turns one", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await page.goto(`${files}?open=tax-confirmation`);
+  await page.route(
+    stage.store,
+    (route) => route.fulfill({ status: 403, headers: { "access-control-allow-origin": "*" } }),
+    { times: 1 },
+  );
+  await page.locator("#tax-confirmation-file").setInputFiles(
+    [10, 9].map((number) => ({
+      name: `trang-${number}.png`,
+      mimeType: "image/png",
+      buffer: makePng(number, 20),
+    })),
+  );
+  await page.locator(".notice.done").waitFor();
+  const names = await page.locator("#tax-confirmation .file-what > a").allTextContents();
+  expect(names.slice(1)).toEqual(["trang-9.png", "trang-10.png"]);
+  expect(await page.locator("#tax-confirmation img").count()).toBe(3);
+
+  const row = page.locator("#tax-confirmation .file", { hasText: "trang-9.png" });
+  await row.getByRole("button", { name: "Xoay" }).click();
+  await row.locator("img.turned-90").waitFor();
+  await row.locator(".file-what > a").click();
+  await page.waitForLoadState();
+  await expect.poll(() => page.evaluate('document.querySelector(".photo .turned-90")?.naturalWidth')).toBe(9);
+
+  // A transparent page shows what lies behind it.
+  await page.emulateMedia({ colorScheme: "dark" });
+  const behind = await page.evaluate('getComputedStyle(document.querySelector(".photo img")).backgroundColor');
+  expect(behind).toBe("rgb(255, 255, 255)");
+});
+
+it("reports a lost connection and allows a retry", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await page.goto(files);
+  await page.getByText("Giấy tờ khác, nếu có").click();
+  await page.route(stage.store, (route) => route.abort());
+  await page.locator("#evidence-file").setInputFiles({
+    name: "anh.png",
+    mimeType: "image/png",
+    buffer: Buffer.from("x"),
+  });
+  await page.getByText("Chưa tải lên được").waitFor();
+  expect(await page.locator("form:has(#evidence-file) button.button").isVisible()).toBe(true);
+  expect(await findPageProblems(page)).toEqual([]);
+  const asked = page.waitForEvent("dialog");
+  // `click` would wait for a navigation that the dialog cancels.
+  const leaving = page.locator('a[href$="/withdraw"]').dispatchEvent("click");
+  const dialog = await asked;
+  expect(dialog.type()).toBe("beforeunload");
+  await dialog.dismiss();
+  await leaving;
+});
+
+it("without script, warns of a chosen file and offers no way past it", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as, javaScriptEnabled: false });
+  const { page } = visit;
+  await page.goto(files);
+  await page.getByText("Giấy tờ khác, nếu có").click();
+  const warning = page.locator("form:has(#evidence-file) [role=alert]");
+  const done = page.locator(".submit-panel .button");
+  expect([await warning.isVisible(), await done.isVisible()]).toEqual([false, true]);
+  await page
+    .locator("#evidence-file")
+    .setInputFiles({ name: "anh.png", mimeType: "image/png", buffer: makePng(9, 20) });
+  expect([await warning.isVisible(), await done.isVisible()]).toEqual([true, false]);
+  expect(await page.locator("form:has(#evidence-file) button.button").isVisible()).toBe(true);
+  await page.getByRole("button", { name: "Bỏ tệp đã chọn" }).click();
+  expect([await warning.isVisible(), await done.isVisible()]).toEqual([false, true]);
+});
+
+it("rejects an oversized file without uploading it", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  const sent: string[] = [];
+  page.on("request", (request) => sent.push(request.method()));
+  await page.goto(files);
+  await page.getByText("Giấy tờ khác, nếu có").click();
+  // Created inside the page, since passing a file this large to the browser takes ten seconds.
+  await page.evaluate(`{
+    const chosen = new DataTransfer();
+    chosen.items.add(new File([new Uint8Array(20 * 1024 * 1024 + 1)], "anh.png"));
+    document.querySelector("#evidence-file").files = chosen.files;
+    document.querySelector("#evidence-file").dispatchEvent(new Event("change"));
+  }`);
+  await page.locator(":focus", { hasText: "Tệp này lớn hơn 20 MB nên chưa được gửi" }).waitFor();
+  expect(await page.locator("#evidence-file").isEnabled()).toBe(true);
+  expect(sent).not.toContain("POST");
+});
