@@ -39,7 +39,7 @@ const reviewsPerRead = 200;
 
 /**
  * Takes a signed-in person to a task that needs a personal link, by issuing a new one. Their emailed links stay valid,
- * and the token is stored nowhere.
+ * and the token is stored nowhere. The new link opens its task, and signs nobody in.
  */
 export async function openTask(
   deps: DepsFrom<typeof dependencies>,

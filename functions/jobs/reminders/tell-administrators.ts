@@ -20,7 +20,8 @@ const maxNamedDossiers = 3;
 
 /**
  * Queues one notice for each kind and seat of the stalls that need an administrator. An administrator who has had
- * today's digest is skipped until tomorrow, so that no notice grows stale overnight. Idempotent.
+ * today's digest is skipped until tomorrow, so that no notice grows stale overnight. The id names the oldest stall, so
+ * a notice is sent again only if that one ends and others remain. Idempotent.
  */
 export async function tellAdministrators(deps: TellDeps, found: readonly FoundStall[]): Promise<void> {
   const { clock, mailRecords, registry } = deps;

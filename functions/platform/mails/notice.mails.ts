@@ -36,6 +36,10 @@ const maxReasonWords = 60;
 export const formatNoticeReason = (reason: string | undefined, maxWords = maxReasonWords): string =>
   reason ? ` Lý do: ${abridgeText(reason, maxWords).replace(/[\s.]+$/u, "")}.` : "";
 
+/**
+ * A person who loses work or an award by another's act gets a notice, unless that act is an objection, a duplicate, a
+ * cancelled draft decision, an import or a merger.
+ */
 export function buildNoticeMail(to: Person, notice: Notice): Mail {
   const { id, subject, body, button, kind = "notice", isUrgent, nominationId, ...row } = notice;
   const mail = buildMail(to, {
