@@ -18,6 +18,7 @@ export function createCalendarRefresher({ clock, calendar }: Pick<Deps, "clock" 
     if (loadedAt !== undefined && isFresh(loadedAt, now)) return;
 
     try {
+      // The deadlines are stored with the days off, so that reading them costs no further request.
       const { days, deadlines } = await calendar.load();
       setEnteredDaysOff(days.map(({ date }) => date));
       setEnteredDeadlines(deadlines);

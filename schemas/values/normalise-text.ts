@@ -3,7 +3,7 @@ import { toneMarks } from "./syllables.ts";
 
 /*
  * The one place that decides whether two spellings are the same. The results are keys for comparison, never text to
- * show. Stored indexes hold them: a change needs a migration.
+ * show. Stored indexes hold them: a change needs a migration and a higher `registryLayoutVersion`.
  */
 
 const apostrophes = /['`´ʹʻʼʽˈ‘’‛′＇ꞌꞋ]/gu;

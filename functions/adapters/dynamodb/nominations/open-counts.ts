@@ -7,6 +7,11 @@ import { keys } from "../keys.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
+/*
+ * Each alliance has one row that counts its open nominations. The board and the home pages take their totals from these
+ * rows, so that they need not read every nomination.
+ */
+
 /** A counter's attribute name is these fields, joined by spaces. Append only. Format 7 wrote `retired`. */
 const nameFields = [
   "seasonId",
