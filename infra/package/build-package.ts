@@ -14,7 +14,8 @@ import { writeNotices } from "./write-notices.ts";
 
 /**
  * Builds what the package ships, replacing the folder's contents. Node does not run TypeScript under `node_modules`, so
- * both hosts are compiled and the functions are bundled in advance.
+ * both hosts are compiled and the functions are bundled in advance. A package that `infra/` imports must therefore be
+ * in `dependencies`, and one that only the functions import belongs in `devDependencies`.
  */
 export async function buildPackage(dist: string): Promise<void> {
   await rm(dist, { recursive: true, force: true });

@@ -3,10 +3,9 @@ import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
+const guides = globSync(["README.md", "{functions,infra,schemas,test,workflows}/**/*.md"], { cwd: root });
 
 it("links the guides only to files and headings that exist", () => {
-  const guides = globSync(["README.md", "{functions,infra,schemas,test,workflows}/**/*.md"], { cwd: root });
-
   const deadLinks = guides.flatMap((guide) =>
     listRelativeLinks(guide)
       .filter((link) => !leadsSomewhere(guide, link))
@@ -15,6 +14,16 @@ it("links the guides only to files and headings that exist", () => {
 
   expect(guides).toContain(join("infra", "UPGRADING.md"));
   expect(deadLinks).toEqual([]);
+});
+
+it("repeats no heading within a guide, because a link would lead to the first", () => {
+  const repeats = guides.flatMap((guide) =>
+    listAnchors(guide)
+      .filter((anchor, index, anchors) => anchors.indexOf(anchor) < index)
+      .map((anchor) => `${guide}#${anchor}`),
+  );
+
+  expect(repeats).toEqual([]);
 });
 
 function listRelativeLinks(guide: string): string[] {
