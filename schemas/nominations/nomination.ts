@@ -174,7 +174,10 @@ export const Nomination = z.object({
   clusterVotes: ClusterVotes.optional(),
   /** The meeting record that lists it, while that awaits a person who is not among its authors. */
   blocMeeting: z.object({ id: Id, authorIds: z.array(Slug), authors: z.array(Account).optional() }).optional(),
-  /** Set once its bloc has chosen it. `meetingId` is set if the bloc decided in a meeting. */
+  /**
+   * Set once its bloc has chosen it. The nomination's own `award` remains the flag, even if it wins a certificate.
+   * `meetingId` is set if the bloc decided in a meeting.
+   */
   blocResult: z.object({ rank: PositiveInt, award: AwardCodeSchema, meetingId: Id.optional() }).optional(),
   sessionId: Id.optional(),
   decisionId: Id.optional(),

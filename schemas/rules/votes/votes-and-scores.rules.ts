@@ -11,7 +11,7 @@ type Entry = Pick<RankedNominee, "nominationId" | "name" | "score" | "chosen"> &
  * Compares an announced session's ranking by votes with its ranking by appraised score, once for each award with at
  * least two scored nominees. It uses the first round, which included every candidate. To keep ballots secret, it
  * reports ranks rather than vote counts and omits nominees with secret counts. A bloc's vote is not compared, because
- * the comparison is a national report.
+ * the comparison is a national report. Nor is a meeting, which has no session.
  */
 export function compareVotesWithScores(session: Session): RankComparison[] {
   if (session.state !== "announced" || session.allianceId !== undefined) return [];

@@ -19,7 +19,7 @@ export async function finishRequestAnswers(
 
 /**
  * Emails a unit's answer to every member, while they can still vote. Idempotent. A council can have more members than a
- * transaction has items, so the emails are not saved with the answer.
+ * transaction has items, so the emails are not saved with the answer. Deputies get no email.
  */
 export async function notifyCouncilOfAnswer(
   deps: NotifyDeps,
