@@ -218,7 +218,8 @@ function listDeadlineRows(deadline: Deadline, { nomination, now }: TracedView, l
 }
 
 /** Says who has taken over from a silent holder, or who will once the deadline is missed. */
-function listTakeOverRows({ passedOn, passesOn, isOverdue }: Deadline, now: Instant, language: Language): SummaryRow[] {
+function listTakeOverRows(deadline: Deadline, now: Instant, language: Language): SummaryRow[] {
+  const { party, passedOn, passesOn, isOverdue } = deadline;
   const messages = traceMessages[language];
   if (passedOn) {
     const value = messages.passedSince(messages.fallbacks[passedOn.to], shortDay(passedOn.at));
@@ -230,5 +231,8 @@ function listTakeOverRows({ passedOn, passesOn, isOverdue }: Deadline, now: Inst
   // A province's own server has no desk, so the sweep asks an administrator.
   const to = passesOn.to === "desk" && usePageContext().ownAlliance ? "administrator" : passesOn.to;
   if (to !== "desk" && to !== "administrator") return [];
-  return [{ label: messages.ifSilent, value: messages.passesOn(messages.fallbacks[to], shortDay(passesOn.at)) }];
+
+  // The desk takes a province's review only if it has enough people on that day.
+  const successor = to === "desk" && party === "reviewer" ? messages.deskOrAdministrator : messages.fallbacks[to];
+  return [{ label: messages.ifSilent, value: messages.passesOn(successor, shortDay(passesOn.at)) }];
 }

@@ -8,6 +8,7 @@ import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { councilDayPath } from "#schemas/routes/season-path.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import type { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
 import { appointPath, seatKey, standInPath } from "#schemas/work/obligation.ts";
@@ -155,9 +156,20 @@ const appointment = (name: HelpAction["name"], seat: Seat): Remedy => ({
 const appoint = (name: "appoint" | "appointSecond", { seat, wait }: RemedyFacts): Remedy[] =>
   seat ? [{ ...appointment(name, seat), isForAdministrators: !mayDeskAppoint(seat, wait?.nomination.allianceId) }] : [];
 
-/** No other province may take a province's own review. */
+/** No other province may take a province's own review, and the desk's appraisal belongs with the desk. */
 const appointSecondReviewer = (facts: RemedyFacts): Remedy[] =>
-  isInProvince(facts) ? appoint("appointSecond", facts) : [];
+  isInProvince(facts) || isBarredDesk(facts) ? appoint("appointSecond", facts) : [];
+
+/** A dossier that nominates a member of the desk is better reassigned than judged by her new colleague. */
+function isBarredDesk({ seat, wait, now }: RemedyFacts): boolean {
+  if (seat?.role !== "desk" || !wait) return false;
+
+  const judges = wait.holders.map((person) => ({
+    person,
+    seats: [{ ...seat, personId: person.id, from: toLocalDate(now) }],
+  }));
+  return !judges.some((judge) => isOwnDeskCase(wait.nomination, judge));
+}
 
 function chaseSilentReviewer({ wait, now }: RemedyFacts): Remedy[] {
   if (!wait) return [];

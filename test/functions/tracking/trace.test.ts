@@ -133,7 +133,7 @@ describe("a review", () => {
     }
     const { rows } = await readTrace();
     expect(rows["Hạn"]).toBe("thứ Hai, 17/10/2022 quá hạn 3 ngày làm việc");
-    expect(rows["Nếu vẫn chưa xong"]).toBe("Ban Tổ chức cán bộ được giao xử lý thay từ 24/10/2022");
+    expect(rows["Nếu vẫn chưa xong"]).toBe("Ban Tổ chức cán bộ hoặc người quản trị được giao xử lý thay từ 24/10/2022");
     expect(rows).not.toHaveProperty("Hạn ban đầu");
   });
 

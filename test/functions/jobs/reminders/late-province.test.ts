@@ -9,7 +9,7 @@ import type { NominationChange } from "#functions/ports/nominations/nominations.
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
-import { deskSeat } from "#schemas/work/obligation.ts";
+import { appointPath, deskSeat } from "#schemas/work/obligation.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -94,6 +94,13 @@ describe("a dossier that the desk appraised in its province's place", () => {
     const facts = { stage: "province-review" } as const;
     await openReview(twoAppraisals, 1, [{ kind: "stage-approved", at: deps.clock.now(), actor, facts }]);
     await sweepOn("2022-10-11");
+  });
+
+  it("has a second officer as its first remedy", async () => {
+    const body = String((await openDossier("admin")).body);
+    const appointment = body.indexOf(appointPath(deskSeat.organisationId, "desk"));
+    expect(appointment).toBeGreaterThan(0);
+    expect(appointment).toBeLessThan(body.indexOf(`${id}/reassign`));
   });
 
   it("gives the province a task for its missing submission", async () => {
