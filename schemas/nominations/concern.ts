@@ -31,7 +31,7 @@ export const LegalWarning = z.enum([
 ]);
 export type LegalWarning = z.infer<typeof LegalWarning>;
 
-/** A dossier of the same nominee and season that was rejected or not chosen. */
+/** A dossier of the same nominee and season that was rejected or not chosen. The mark does not say why it failed. */
 export const EarlierNomination = z.object({ otherId: Id, reference: z.string().optional() });
 
 /** Another dossier with its nominee's `position`, or else the `year` of an award for life that is on record. */

@@ -103,6 +103,7 @@ export function stageSumDelta(
     allianceId,
     stage: kind === "revision" ? "revision" : stage,
     [outcome]: 1,
+    // The holder could not act during a hold, so reports leave those days out.
     days: Math.max(0, workingDaysBetween(openedAt, answeredAt) - heldDays),
     // A missed deadline counts even if it was moved afterwards.
     late: Number(escalations > 0 || isLate),

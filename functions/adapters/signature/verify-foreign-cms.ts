@@ -14,8 +14,8 @@ const supportedAlgorithmArcs = ["1.2.840.113549.1.1.", "1.2.840.10045."];
 const rsaPssOid = "1.2.840.113549.1.1.10";
 
 /**
- * Verifies a detached CMS signature that any software made over `content`, with RSA or ECDSA. Unlike the check of our
- * own signatures, it accepts any attributes and order of certificates.
+ * Verifies a detached CMS signature that any software made over `content`, with RSA or ECDSA and with SHA-256 or
+ * longer. Unlike the check of our own signatures, it accepts any attributes and order of certificates.
  */
 export function verifyForeignCms(der: Uint8Array, content: Uint8Array): ForeignCmsResult {
   try {

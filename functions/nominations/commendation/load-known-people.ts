@@ -42,7 +42,10 @@ export async function loadKnownPeople(
 const isOpenCommendation = ({ award, state, provinceSubmission }: ListedNomination): boolean =>
   award === "COMMENDATION" && (state === "in-stage" || state === "returned") && !provinceSubmission;
 
-/** Two lists serve any number of collectives. They may lag, so each dossier is read again by key. */
+/**
+ * Two lists serve any number of collectives, but miss a collective's returned dossier. They may lag, so each dossier is
+ * read again by key.
+ */
 async function loadQueuedDossiers({ nominations }: Pick<Deps, "nominations">, season: Season): Promise<Nomination[]> {
   const queues = (["province-review", "dispatch"] as const).map((stage) =>
     listAllPages((cursor) => nominations.listByStage(season.id, stage, { limit: 200, cursor })),

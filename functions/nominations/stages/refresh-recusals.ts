@@ -21,7 +21,8 @@ export const recusalBatchSize = 50;
 
 /**
  * Call it after a change to these people's seats or records. It refreshes their units' dossiers and the reviews at
- * their seats, and the same for anyone whom they stand in for.
+ * their seats, and the same for anyone whom they stand in for. Stored recusals serve only the lists: an appraisal's own
+ * page checks today's registry.
  */
 export async function refreshRecusalsOfPeople(deps: RefreshRecusalsDeps, personIds: readonly string[]): Promise<void> {
   const { nominations, registry } = deps;
