@@ -15,8 +15,8 @@ const maxSignatures = 8;
 /**
  * Checks a drawn document that was signed with other software: every signature is intact, the last covers the whole
  * file, the certificates are valid for signing, and the pages are the drawn ones. The time that a signer claims is not
- * used, because the signer chooses it. PAdES-LT without a document time stamp fails, because its validation data follows
- * the last signature.
+ * used, because the signer chooses it. PAdES-LT without a document time stamp fails, because its validation data
+ * follows the last signature.
  */
 export const checkSignedCopy: SignedCopyChecker = async ({ signed, drawn, at }) => {
   const ranges = findByteRanges(signed);

@@ -31,9 +31,9 @@ export function isOwnCase(subject: Case, judge: Judge, { admitsReviewers = false
 }
 
 /**
- * For the desk's acts and for entries a reviewer's seat alone bars nobody: a province's only administrator often has one.
- * Those acts are to answer an objection, read who objected, lift a freeze, resolve a duplicate, reassign an appraisal,
- * cancel an amendment, admit a unit late and confirm an earlier award.
+ * For the desk's acts and for entries a reviewer's seat alone bars nobody: a province's only administrator often has
+ * one. Those acts are to answer an objection, read who objected, lift a freeze, resolve a duplicate, reassign an
+ * appraisal, cancel an amendment, admit a unit late and confirm an earlier award.
  */
 export const isOwnDeskCase = (subject: Case, judge: Judge): boolean =>
   isOwnCase(subject, judge, { admitsReviewers: true });
