@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const slowAnnouncementMessages = defineMessages({
   vi: {
@@ -7,7 +8,7 @@ export const slowAnnouncementMessages = defineMessages({
       "Tài khoản thư chỉ gửi được một số thư mỗi ngày, và phải dành phần cho mã đăng nhập, phiếu bầu. Cán bộ chưa đến lượt khi hết hạn sẽ không nhận thư, nên xin chọn hạn đủ dài.",
   },
   en: {
-    title: (officers, days) => `Emailing all ${officers} officers takes ${days} days`,
+    title: (officers, days) => `Emailing ${withCount(officers, "officer")} takes ${withCount(days, "day")}`,
     reason:
       "The mail account has a daily limit, part of which is kept for sign-in codes and ballots. An officer whose turn comes after the last day gets no email, so allow enough time.",
   },
