@@ -33,7 +33,7 @@ export function selectNomineeHistory(
 export function isTeamAward(past: PastAward, unitNames: readonly string[]): boolean {
   const name = past.correctedTo ?? past.nominee;
   const isFromFile = !past.entry && !past.decidedHere;
-  return isTeamName(name, unitNames) && (!isFromFile || hasTeamWord(name));
+  return isTeamName(name, unitNames) && (!isFromFile || hasTeamWord(name, unitNames));
 }
 
 /**

@@ -1,4 +1,5 @@
 import { normaliseForMatch } from "../../values/normalise-text.ts";
+import { unitKinds } from "./unit-kinds.rules.ts";
 
 /** A word of a post or a name. A phrase such as `Hợp tác xã` is one word. */
 export type Word = {
@@ -8,15 +9,6 @@ export type Word = {
   readonly start: number;
   /** The spaces and punctuation before it. */
   readonly gap: string;
-};
-
-/** How offices write each kind of unit. */
-const unitKinds = {
-  htx: ["hợp tác xã"],
-  lhhtx: ["liên hiệp hợp tác xã", "liên hiệp các hợp tác xã", "liên hiệp htx", "liên hiệp các htx", "lh htx"],
-  lmhtx: ["liên minh hợp tác xã", "liên minh các hợp tác xã", "liên minh htx", "liên minh", "lm htx"],
-  qtdnd: ["quỹ tín dụng nhân dân", "quỹ tín dụng nd", "quỹ tín dụng", "quỹ tdnd", "quỹ td", "qtd nd", "qtd"],
-  tht: ["tổ hợp tác"],
 };
 
 const placePhrases = {

@@ -32,6 +32,7 @@ it.each([
   "Tổ đóng gói, HTX Nam Yang",
   "tổ đóng gói thuộc Hợp tác xã Nông nghiệp Nam Yang",
   "HTX Nam Yang - Tổ đóng gói",
+  "Tập thể thành viên Tổ đóng gói",
 ])("gives the team %s its own awards, and not its unit's flags", (name) => {
   expect(listYears(name)).toEqual([2016, 2015]);
 });
@@ -44,12 +45,19 @@ it("gives a new team no awards", () => {
   expect(listYears("Tổ đóng gói số 2, HTX Nam Yang")).toEqual([]);
 });
 
-it.each(["HTX Nam Yang", "Tập thể HTX Nam Yang", "Hợp tác xã NN Nam Yang, tổ 5, phường Hội Phú"])(
-  "gives the unit %s its awards under any wording, and none of its teams'",
-  (name) => {
-    expect(listYears(name)).toEqual([2014, 2013, 2012, 2011, 2010]);
-  },
-);
+it.each([
+  "HTX Nam Yang",
+  "Tập thể HTX Nam Yang",
+  "Hợp tác xã NN Nam Yang, tổ 5, phường Hội Phú",
+  "Tập thể cán bộ, thành viên HTX Nam Yang",
+  "Cán bộ và người lao động HTX Nam Yang",
+  "Tập thể: HTX Nam Yang",
+  "tap the can bo, thanh vien hop tac xa Nam Yang",
+  "HTXNN Nam Yang",
+  "Nam Yang",
+])("gives the unit %s its awards under any wording, and none of its teams'", (name) => {
+  expect(listYears(name)).toEqual([2014, 2013, 2012, 2011, 2010]);
+});
 
 it("gives a person her own awards", () => {
   expect(listYears("Y Mẫu", "individual")).toEqual([2019]);
@@ -57,9 +65,29 @@ it("gives a person her own awards", () => {
 
 it.each([
   ["Tổ hợp tác Mẫu", "Tổ hợp tác Mẫu", false],
+  ["Tổ hợp tác Mẫu", "Tổ hợp tác dệt Mẫu", false],
+  ["THT Mẫu", "Tổ hợp tác dệt Mẫu", false],
+  ["To hop tac Mau, xa Ea Kao", "THT dệt Mẫu", false],
+  ["Tổ nhuộm, THT Mẫu", "THT Mẫu", true],
+  ["Tổ hợp tác số 2", "HTX Mẫu", true],
+  ["HTX Mẫu - Tổ hợp tác số 2", "HTX Mẫu", true],
+  ["Tập thể lao động nữ HTX Mẫu", "HTX Mẫu", true],
+  ["Tập thể cán bộ Phòng Kế toán HTX Mẫu", "HTX Mẫu", true],
+  ["Cơ quan Liên minh HTX tỉnh Mẫu", "Liên minh HTX tỉnh Mẫu", false],
+  ["Doanh nghiệp tư nhân Mẫu (Gia Lai)", "Doanh nghiệp tư nhân Mẫu", false],
+  ["Cty Mẫu", "Công ty TNHH Mẫu", false],
+  ["Quỹ Mẫu", "Quỹ tín dụng nhân dân Mẫu", false],
   ["QTDND Mẫu", "Quỹ tín dụng nhân dân Mẫu", false],
   ["Văn phòng Liên minh HTX tỉnh Mẫu", "Liên minh HTX tỉnh Mẫu", true],
   ["HTX Mẫu", "Liên hiệp HTX Mẫu", true],
 ])("judges whether %s is a team of %s", (name, unit, isTeam) => {
   expect(isTeamName(name, [unit])).toBe(isTeam);
+});
+
+it("counts a registry file's row of a cooperative group for that group, but not for a cooperative", () => {
+  const row = anAward(2020, "FLAG_VCA", "Tổ hợp tác Mẫu");
+  const selectFor = (name: string) => selectNomineeHistory({ kind: "collective", name }, [row], [name]);
+
+  expect(selectFor("Tổ hợp tác dệt Mẫu")).toEqual([row]);
+  expect(selectFor("HTX Nam Yang")).toEqual([]);
 });
