@@ -19,6 +19,7 @@ export const rewordMessages = defineMessages({
       rank: "Không được bỏ hoặc chuyển chỗ các chữ như “Phó”, “Nguyên”, “Quyền”, “Trợ lý”, vì sẽ thành chức vụ khác.",
       namesake:
         "Đơn vị có người khác cùng họ tên, và chỉ chức vụ phân biệt được hai người, nên dòng này phải in theo hồ sơ.",
+      ownStaff: "Hồ sơ ghi đây là chức vụ ở chính Liên minh, nên dòng này phải có tên Liên minh.",
       signer: "Với cách sửa này, không ai được ký: chính người ký đang sửa, hoặc người ký có liên quan đến hồ sơ.",
     },
   },
@@ -39,6 +40,7 @@ export const rewordMessages = defineMessages({
       rank: "A word such as “Phó”, “Nguyên”, “Quyền” or “Trợ lý” cannot be removed or moved, because that makes another post.",
       namesake:
         "The unit has another person of this name, and only their posts tell them apart, so this line is printed as submitted.",
+      ownStaff: "The dossier says that this post is at the alliance itself, so the line must name the alliance.",
       signer: "Nobody could sign this: the signer is making the change, or is connected with the dossier.",
     },
   },

@@ -5,8 +5,10 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { findRewordingRefusal, type RewordingRefusal } from "#schemas/rules/decisions/rewording.rules.ts";
+import { findBegunNames } from "#schemas/rules/wording/unit-mention.rules.ts";
+import { splitWords, startsClause } from "#schemas/rules/wording/words.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { previewLine, withoutRewording } from "../document/reworded-line.rules.ts";
+import { previewLine, quoteLine, withoutRewording } from "../document/reworded-line.rules.ts";
 import { rewordMessages } from "./reword-line.messages.ts";
 
 /** One line of a stored draft, with its nominee's unit and today's names of the provinces. */
@@ -54,6 +56,18 @@ export function findPostRefusal(line: DraftLine, position: string): RewordingRef
     findRewordingRefusal(submitted, position, line.unit.name),
   );
   return asPrinted && asTyped;
+}
+
+/**
+ * Without its alliance, "Phó Chủ tịch Liên minh HTX tỉnh" would be the province's vice-chairman. An alliance that stands
+ * after a comma may only be the nominator.
+ */
+export function dropsOwnAlliance({ decision, awardee, unit }: DraftLine, edited: Awardee): boolean {
+  if (unit.kind !== "provincial-alliance") return false;
+  const [post, alliance] = [splitWords(awardee.nominee.position ?? ""), splitWords(unit.name)];
+  const isOwnPost = findBegunNames(post, alliance).some(({ start }) => post[start] && !startsClause(post[start]));
+  const printed = splitWords(quoteLine(previewLine(decision, edited, [unit])));
+  return isOwnPost && findBegunNames(printed, alliance).length === 0;
 }
 
 /** The submitted wording undoes the edit, and frees its authors to sign. */

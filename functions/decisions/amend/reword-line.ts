@@ -21,6 +21,7 @@ import { rewordMessages } from "./reword-line.messages.ts";
 import {
   applyWording,
   type DraftLine,
+  dropsOwnAlliance,
   findPostRefusal,
   getCurrentWording,
   getSubmittedPost,
@@ -43,7 +44,10 @@ async function serveWordingForm(deps: RewordDeps, request: AuthorisedRequest<{ i
 
   const messages = rewordMessages[language];
   const current = getCurrentWording(line);
-  const texts = { title: messages.title, lead: describeLine(line, printed, language) };
+  const nomination = request.method === "GET" ? await deps.nominations.find(awardee.nominationId) : undefined;
+  const isNamesake = nomination !== undefined && (await hasNamesake(deps, nomination));
+  const lead = isNamesake ? messages.refusals.namesake : describeLine(line, printed, language);
+  const texts = { title: messages.title, lead };
   const action = `${routes.decisionAmendment(decision.id, "post")}?nomination=${awardee.nominationId}`;
   return serveForm(request, {
     form: rewordForm(language, line),
@@ -94,6 +98,7 @@ async function saveWording(deps: RewordDeps, line: DraftLine, wording: Wording, 
     if (await hasNamesake(deps, before)) return "namesake";
     const refusal = findPostRefusal(line, wording.position);
     if (refusal) return refusal;
+    if (dropsOwnAlliance(line, edited)) return "ownStaff";
     const { conflicting } = await loadEligibleSigners(deps, { ...decision, awardees: [edited] });
     if (conflicting.length > 0) return "signer";
   }

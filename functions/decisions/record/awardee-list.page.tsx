@@ -13,10 +13,14 @@ import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 
-type Props = { readonly decision: Decision; readonly lines: readonly CurrentAwardeeLine[] };
+type Props = {
+  readonly decision: Decision;
+  readonly lines: readonly CurrentAwardeeLine[];
+  readonly allianceIds: readonly string[];
+};
 
 /** A decision's awardees as it prints them. Each row of a draft has a menu to correct its wording. */
-export function AwardeeList({ decision, lines }: Props) {
+export function AwardeeList({ decision, lines, allianceIds }: Props) {
   const { language } = usePageContext();
   const { awardees } = decision;
   const rows = lines.map((line, index) => ({ ...line, number: index + 1, province: awardees[index]?.province ?? "" }));
@@ -30,7 +34,7 @@ export function AwardeeList({ decision, lines }: Props) {
         render={(part) => (
           <NameList>
             {part.map((row) => (
-              <AwardeeRow {...row} decision={decision} />
+              <AwardeeRow {...row} decision={decision} allianceIds={allianceIds} />
             ))}
           </NameList>
         )}
@@ -39,9 +43,9 @@ export function AwardeeList({ decision, lines }: Props) {
   );
 }
 
-type RowProps = CurrentAwardeeLine & Pick<Props, "decision"> & { readonly number: number };
+type RowProps = CurrentAwardeeLine & Omit<Props, "lines"> & { readonly number: number };
 
-function AwardeeRow({ decision, nominationId, line, revokedBy, number }: RowProps) {
+function AwardeeRow({ decision, allianceIds, nominationId, line, revokedBy, number }: RowProps) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const post = upperFirst([line.kind, line.place].filter((part) => part !== undefined).join(", "));
@@ -49,10 +53,9 @@ function AwardeeRow({ decision, nominationId, line, revokedBy, number }: RowProp
   const editPath = (act: "merit" | "name" | "post") =>
     `${routes.decisionAmendment(decision.id, act)}?nomination=${nominationId}`;
 
-  const hasPostOrUnit = decision.awardees.some(
-    (one) =>
-      one.nominationId === nominationId && (one.nominee.kind === "individual" || one.renamed?.workplace !== undefined),
-  );
+  const { nominee, renamed } = decision.awardees.find((one) => one.nominationId === nominationId) ?? {};
+  const addsAlliance = renamed?.workplace !== undefined && allianceIds.some((id) => id === nominee?.organisationId);
+  const mayBeReworded = nominee?.kind === "individual" || addsAlliance;
 
   return (
     <NameRow
@@ -67,7 +70,7 @@ function AwardeeRow({ decision, nominationId, line, revokedBy, number }: RowProp
           about={line.name}
           links={[
             { href: editPath("name"), text: spellingMessages[language].typo.link },
-            ...(hasPostOrUnit ? [{ href: editPath("post"), text: rewordMessages[language].link }] : []),
+            ...(mayBeReworded ? [{ href: editPath("post"), text: rewordMessages[language].link }] : []),
             { href: editPath("merit"), text: messages.editMerit },
           ]}
         />

@@ -59,6 +59,8 @@ type DecisionView = {
   readonly subject: string;
   readonly season: string;
   readonly lines: readonly CurrentAwardeeLine[];
+  /** The provincial alliances among the awardees' units. */
+  readonly allianceIds: readonly string[];
   /** Name of the signer; undefined if no seat holder is eligible. */
   readonly signer: string | undefined;
   readonly listed: readonly AwardeeConcerns[];
@@ -136,7 +138,7 @@ function Draft(view: DecisionView) {
         />
       )}
       <div>
-        <AwardeeList decision={decision} lines={lines} />
+        <AwardeeList decision={decision} lines={lines} allianceIds={view.allianceIds} />
         <DecisionHistory decision={decision} replacement={replacement} />
       </div>
     </div>
@@ -172,7 +174,7 @@ function SignerAndDeadline({ decision, signer, step }: DecisionView) {
   return decision.state === "waiting" ? <p>{`${signer ?? messages.noSigner} · ${messages.due}: ${due}`}</p> : null;
 }
 
-function IssuedDecision({ decision, subject, paper, lines, replacement }: DecisionView) {
+function IssuedDecision({ decision, subject, paper, lines, allianceIds, replacement }: DecisionView) {
   return (
     <div class={paper && "beside verified"}>
       <div class="card verdict">
@@ -190,7 +192,7 @@ function IssuedDecision({ decision, subject, paper, lines, replacement }: Decisi
         </div>
       )}
       <div>
-        <AwardeeList decision={decision} lines={lines} />
+        <AwardeeList decision={decision} lines={lines} allianceIds={allianceIds} />
         <DecisionHistory decision={decision} replacement={replacement} />
         <AmendingActions decision={decision} />
       </div>

@@ -49,10 +49,8 @@ export async function showDecision(
     loadDecision(deps, params.id),
     deps.operation.load(),
   ]);
-  const [season, { lines }, { eligible, conflicting, conflictingNames }, mails, unconfirmedLaw] = await loadRelatedData(
-    deps,
-    decision,
-  );
+  const [season, { lines, units }, { eligible, conflicting, conflictingNames }, mails, unconfirmedLaw] =
+    await loadRelatedData(deps, decision);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
 
   const { viewer } = pageContext;
@@ -73,6 +71,7 @@ export async function showDecision(
     subject: decisionSubject(decision, season.kind),
     season: season.name,
     lines: lines.filter(({ nominationId }) => currentIds.has(nominationId)),
+    allianceIds: units.filter(({ kind }) => kind === "provincial-alliance").map(({ id }) => id),
     ...unconfirmedLaw,
     listed,
     certificateExpiresAt,

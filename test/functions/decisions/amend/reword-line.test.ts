@@ -222,9 +222,16 @@ describe.each([
 ])("a namesake with %s", (_, addNamesake) => {
   beforeEach(() => draft());
 
+  it("is mentioned before the desk types", async () => {
+    expect((await reword()).text).not.toContain(refusals.namesake);
+    await addNamesake();
+    expect((await reword()).text).toContain(refusals.namesake);
+  });
+
   it("stops a rewording", async () => {
     await addNamesake();
-    expect((await reword({ position: spelledOut })).text).toContain(refusals.namesake);
+    const { status, text } = await reword({ position: spelledOut });
+    expect([status, text.includes(refusals.namesake)]).toEqual([422, true]);
     expect(await getRewording()).toBeUndefined();
   });
 
@@ -268,6 +275,37 @@ describe("the alliance", () => {
     await draft({ ...outsider, namesake: position });
     expect((await reword({ position, omitsAlliance: "yes" })).text).toContain(refusals.namesake);
     expect(await getRewording()).toBeUndefined();
+  });
+
+  it.each([
+    ["Phó Chủ tịch Liên minh HTX tỉnh", { position: "Phó Chủ tịch", omitsAlliance: "yes" }],
+    ["Phó Chủ tịch Liên minh HTX tỉnh Kon Tum", { position: "Phó Chủ tịch tỉnh Kon Tum" }],
+  ])("stays in the line of its own %s", async (ownPost, fields) => {
+    await draft({ ...outsider, position: ownPost });
+    const { status, text } = await reword(fields);
+    expect([status, text.includes(refusals.ownStaff)]).toEqual([422, true]);
+    expect(await getRewording()).toBeUndefined();
+  });
+
+  it("is printed in full once the desk removes its short name from a post", async () => {
+    await draft({ ...outsider, position: "Chuyên viên LMHTX tỉnh Kon Tum" });
+    await reword({ position: "Chuyên viên" });
+    expect(await signLine()).toMatchObject({ kind: "Chuyên viên", place: "Liên minh HTX tỉnh Kon Tum" });
+  });
+
+  it("can be left out where a list only added it after an outsider's post", async () => {
+    await draft({ ...outsider, position: `${position}, Liên minh HTX tỉnh Kon Tum` });
+    await reword({ position: `${position} tỉnh Kon Tum` });
+    expect((await getRewording())?.position).toBe(`${position} tỉnh Kon Tum`);
+  });
+
+  it.each([
+    [office, true],
+    [{ ...office, name: "Tổ sấy", organisationId: "htx-po-ko" }, false],
+  ])("is the only reason to offer the form for a collective: %o", async (nominee, isOffered) => {
+    await draft(nominee);
+    const { html } = parsePage(await showDecision(deps, aSignedInRequest(signedInAs("desk"), { params: { id } })));
+    expect(html.includes("/amend/post?")).toBe(isOffered);
   });
 
   it("is the only unit that can be left out", async () => {
