@@ -83,7 +83,7 @@ function CheckedListPage(props: Props & { readonly caption: string }) {
       )}
       <TableNotes notes={list.notes} />
       <PeoplePreview {...props} />
-      <PrintedLines lines={props.printedLines} />
+      <PrintedLines lines={props.printedLines} owner={props.target.owner} />
       {stale ? (
         <div class="acts">
           <ButtonLink href={newListUrl(target)}>{messages.again}</ButtonLink>
@@ -166,7 +166,7 @@ function CreatedNominationsPage(props: CreatedProps) {
           ))}
         </Notice>
       )}
-      {!isSubmitted && left > 0 && <PrintedLines lines={props.printedLines} />}
+      {!isSubmitted && left > 0 && <PrintedLines lines={props.printedLines} owner={props.target.owner} />}
       {!isSubmitted && left > 0 && obstacles.length === 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>

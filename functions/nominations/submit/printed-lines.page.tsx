@@ -1,12 +1,15 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import type { PrintedLine } from "./printed-lines.rules.ts";
 import { submitMessages } from "./submit.messages.ts";
 
+type Props = { readonly lines: readonly PrintedLine[]; readonly owner: Pick<Organisation, "kind"> };
+
 /** Shows the officer how certificates will name her nominees, while she can still change it. */
-export function PrintedLines({ lines }: { readonly lines: readonly PrintedLine[] }) {
-  const { title, hint } = submitMessages[usePageContext().language].printed;
+export function PrintedLines({ lines, owner }: Props) {
+  const { title, hint, allianceHint } = submitMessages[usePageContext().language].printed;
   return (
     <section aria-labelledby="printed">
       <h2 id="printed">{title}</h2>
@@ -20,7 +23,7 @@ export function PrintedLines({ lines }: { readonly lines: readonly PrintedLine[]
           />
         )}
       />
-      <p class="muted">{hint}</p>
+      <p class="muted">{owner.kind === "provincial-alliance" ? allianceHint : hint}</p>
     </section>
   );
 }

@@ -109,7 +109,7 @@ export function SubmitNominationPage(props: Props) {
       )}
       <UnaddressedReasons list={list} />
       <DoubtNotice doubts={doubts} />
-      <PrintedLines lines={props.printedLines} />
+      <PrintedLines lines={props.printedLines} owner={props.owner} />
       <DossierSummary {...props} />
       {nomination.nominee.kind === "individual" && <InformNominee />}
       {isReady ? <SubmitStep {...props} /> : <NotReadyLinks {...props} awaitsCheck={awaitsCheck} />}

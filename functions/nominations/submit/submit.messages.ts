@@ -22,6 +22,8 @@ export const submitMessages = defineMessages({
     printed: {
       title: "Nếu được khen thưởng, sẽ in như sau",
       hint: "Tên và địa chỉ đơn vị lấy từ danh bạ. Nếu phần đó sai, hãy báo Liên minh sửa.",
+      allianceHint:
+        "Với người ngoài Liên minh, hãy ghi nơi công tác và tỉnh sau chức vụ, để tên Liên minh không bị in kèm.",
     },
     text: "Nội dung đề nghị",
     files: "Giấy tờ",
@@ -76,6 +78,8 @@ export const submitMessages = defineMessages({
     printed: {
       title: "If the award is granted, this is printed",
       hint: "The unit’s name and address come from the registry. If they are wrong, ask the alliance to correct them.",
+      allianceHint:
+        "For somebody outside the alliance, add the employer and province to the post, so that the alliance’s name is left out.",
     },
     text: "Text of the nomination",
     files: "Documents",

@@ -4,6 +4,7 @@ import {
   isOneOf,
   isPostWord,
   isUnitKind,
+  splitWords,
   startsClause,
   startsWithWords,
   type Word,
@@ -54,13 +55,16 @@ function findEndOfShortName(words: readonly Word[], start: number, unitName: rea
 const isFund = isOneOf("quỹ");
 /** The last words of the titles after which `Quỹ` alone is the credit fund. */
 const endsTitle = isOneOf("đốc gđ tịch hđqt trị trưởng soát viên toán");
+const creditPost = splitWords("tín dụng");
 const formsCashPost = isOneOf("thủ ngân kho");
 
 /** `Quỹ` is a kind of unit in `Giám đốc Quỹ`, but not in `Cán bộ ngân quỹ`. */
 function readKind(words: readonly Word[], index: number): string | undefined {
   const [before, word] = [words[index - 1], words[index]];
-  if (isFund(word)) return endsTitle(before) || isFund(before) ? "qtdnd" : undefined;
-  return isUnitKind(word) ? word?.key : undefined;
+  if (!isFund(word)) return isUnitKind(word) ? word?.key : undefined;
+
+  const followsCreditPost = startsWithWords(words.slice(0, index).slice(-creditPost.length), creditPost);
+  return endsTitle(before) || isFund(before) || followsCreditPost ? "qtdnd" : undefined;
 }
 
 const isAbbreviation = ({ key }: Word): boolean => /^[b-dđf-hj-np-tv-xz]+$/u.test(key);

@@ -10,9 +10,11 @@ import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
 import { formatNomineeLine } from "#functions/nominations/letters/submission-letter.rules.ts";
 import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
 import { loadPrintedLines } from "#functions/nominations/submit/load-printed-lines.ts";
+import { PrintedLines } from "#functions/nominations/submit/printed-lines.page.tsx";
 import type { Decision } from "#schemas/decision.ts";
 import { linkRequestBuilder } from "#test/support/a-request.ts";
 import { officerRoutes } from "#test/support/officer-routes.ts";
+import { renderPage } from "#test/support/render-component.tsx";
 import { decisionFixture } from "../../decisions/decision-fixture.ts";
 import { aPerson as aRow, peopleListDriver } from "../people-list/people-list-fixture.ts";
 import { aPerson, aTeam } from "./sample-units.ts";
@@ -136,6 +138,16 @@ describe("the officer", () => {
     const { ask } = await officerRoutes({ award: "MERIT_CHAIR", nominee });
 
     expect((await ask("submit")).text).toContain("Thủ kho, HTX Pô Kô, tỉnh Kon Tum");
+  });
+
+  it.each([
+    ["lm-kon-tum", true],
+    ["htx-po-ko", false],
+  ])("is told how to leave her alliance out of an outsider's line: %s", async (id, isTold) => {
+    const owner = await deps.registry.findOrganisation(id);
+    const html = renderPage(PrintedLines, { lines: tidied, owner });
+
+    expect([html.includes("ngoài Liên minh"), html.includes("báo Liên minh")]).toEqual([isTold, !isTold]);
   });
 
   it("sees everybody's line on a list, before and after its drafts are made", async () => {
