@@ -94,9 +94,9 @@ export const formatAppendixReference = (
 
 export const submissionColumns = [
   { title: "TT", share: 1.5, align: "centre" },
-  { title: "Tên tập thể, cá nhân", share: 6 },
-  { title: "Chức vụ, đơn vị, địa phương", share: 5.5 },
-  { title: "Thành tích", share: 8 },
+  { title: "Tên tập thể, cá nhân", share: 5.5 },
+  { title: "Chức vụ, đơn vị, địa phương", share: 8 },
+  { title: "Thành tích", share: 6 },
 ] as const;
 
 export const buildSubmissionRows = (rows: SubmissionDocument["appendix"]["sections"][number]["rows"]): string[][] =>

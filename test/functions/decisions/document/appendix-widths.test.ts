@@ -2,7 +2,9 @@
 
 import { expect, it } from "vitest";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
+import { drawSubmission } from "#functions/adapters/pdf/draw-submission.ts";
 import type { PrintedAwardee } from "#schemas/documents/document.ts";
+import { aSubmissionDocument } from "#test/support/a-submission.ts";
 import { renderPages } from "../../adapters/pdf/render-pages.ts";
 import { medalDecision } from "../../adapters/pdf/sample-decisions.ts";
 
@@ -28,4 +30,15 @@ it.each([
   ["beside merits", [person, colleague].map((row) => ({ ...row, merit })), 4],
 ])("gives a long post room in the appendix %s", async (_, rows, lines) => {
   expect(await countLinesOfPost(rows)).toBe(lines);
+});
+
+it("gives a long post room in a submission's appendix", async () => {
+  const paper = aSubmissionDocument();
+  const rows = [{ name: person.name, unit: `${post}, ${person.place}`, merit }];
+  const appendix = { ...paper.appendix, sections: [{ heading: "Đề nghị", rows }] };
+
+  const pages = renderPages(await drawSubmission({ ...paper, appendix }), 30);
+
+  const lines = pages.at(-1)!.lines.map(({ text }) => text.trim());
+  expect(lines.find((line) => line.startsWith("Bí thư"))).toContain("Chi bộ, Chủ tịch");
 });
