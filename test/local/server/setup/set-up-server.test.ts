@@ -229,7 +229,7 @@ describe("the certificate", () => {
 
     const todos = await server.setUp(state === "new" ? "--new" : undefined);
 
-    expect(todos).toEqual([expect.stringMatching(/DNS.*80 and 443.*tls internal.*alert internal error/su)]);
+    expect(todos).toEqual([expect.stringMatching(/DNS.*80 and 443.*tls internal.*root\.crt.*alert internal error/su)]);
     expect(server.hasRun(`${paths.wrapper} copy`)).toBe(true);
   });
 
@@ -247,7 +247,7 @@ it("names the first administrator's address, and the line that corrects it", asy
   expect(server.printed.join("\n")).toMatch(/goes to admin@coop\.example.*ADMIN_EMAIL in \/etc\/suy-ton\.env/su);
 });
 
-it("warns of kept copies before it asks for the mail account, and of the providers before the password", async () => {
+it("warns of kept copies and of the providers' passwords before it asks for the mail account", async () => {
   const { machine, printed } = await createTestMachine();
   const answers = ["https://suyton.coop.example", "thu@coop.example", "127.0.0.1:465", "suyton"];
   const ask = async (question: string) => {
@@ -258,5 +258,13 @@ it("warns of kept copies before it asks for the mail account, and of the provide
 
   await expect(setUpServer(machine, operator)).rejects.toThrow("Interrupted");
 
-  expect(printed.join("\n")).toMatch(/keeps no copies.*SMTP_URL.*app password.*Microsoft 365.*The password/su);
+  expect(printed.join("\n")).toMatch(
+    /keeps no copies.*app password.*SMTP passwords off.*SMTP_URL.*The password.*app password/su,
+  );
+});
+
+it("gives the same warnings if it cannot ask for the mail account", async () => {
+  const { setUp, printed } = await createTestMachine();
+  await expect(setUp("--new")).rejects.toThrow("SMTP_URL");
+  expect(printed.join("\n")).toMatch(/keeps no copies.*app password.*SMTP passwords off/su);
 });

@@ -6,14 +6,15 @@ import { type Machine, paths } from "./machine.ts";
 import type { Settings } from "./settings-file.ts";
 import { askYesOrNo, type Terminal } from "./terminal.ts";
 
+const providerLogins =
+  "Gmail needs an app password, and Microsoft 365 is turning SMTP passwords off: its administrator must allow them, or use a relay";
+
 /** Comes before the question, and before the list of missing settings for an operator without a terminal. */
 export const mailAccountAdvice = [
   "Use a mail relay that keeps no copies of sent emails, or else a mailbox that only you open.",
   "Gmail and Microsoft 365 keep copies. Anybody who reads them has each sign-in code and ballot link, and sees how members voted.",
+  `${providerLogins}.`,
 ].join("\n");
-
-const providerLogins =
-  "Gmail needs an app password, and Microsoft 365 is turning SMTP passwords off: its administrator must allow them, or use a relay";
 
 /** Asks for the parts of `SMTP_URL`, and tries the login, because a hidden password is easily mistyped. */
 export async function askMailServer(
@@ -44,7 +45,7 @@ async function askSmtpUrl(terminal: Terminal): Promise<string> {
   const user = await terminal.ask("The user name on the mail server (Enter if it needs no login)");
   if (user === "") return `${scheme}://${host}`;
 
-  const password = await terminal.askSecret(`${providerLogins}.\nThe password, which is not shown`);
+  const password = await terminal.askSecret("The password, which is not shown (for Gmail, an app password)");
   return `${scheme}://${encodeURIComponent(user)}:${encodeURIComponent(password)}@${host}`;
 }
 
