@@ -56,7 +56,7 @@ const renderToolBar = ({ language, path }: Locale) =>
 /** The tour's link stands here, because a phone's header has no room for another. */
 function renderTrialNote({ language, hasTour = false }: Locale): Markup {
   const { trial, links } = localMessages[language];
-  return markup`<p><small>${trial}</small> ${hasTour && markup`<a href="${tourPath}">${links.tour}</a>`}</p>`;
+  return markup`<p><small>${trial}</small> ${hasTour && markup`<a class="back" href="${tourPath}">${links.tour}</a>`}</p>`;
 }
 
 export function renderToolLinks(language: Language): Markup {
@@ -114,6 +114,7 @@ h1 { margin: 0 0 8px; font-size: 28px; line-height: 1.25; font-weight: 600; }
 h2 { margin: 32px 0 8px; font-size: 19px; font-weight: 600; }
 p { margin: 0 0 16px; }
 a { padding-block: 13px; color: inherit; }
+.back { display: inline-block; min-block-size: 44px; padding-block: 9px; }
 small, .muted { color: var(--muted); font-size: 15px; }
 ul { margin: 0; padding: 0; list-style: none; }
 dl { display: grid; grid-template-columns: max-content 1fr; gap: 4px 16px; margin: 0 0 24px; }
