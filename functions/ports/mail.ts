@@ -15,8 +15,8 @@ export type Mailer = {
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
   /**
    * Like `send`, for a list that could use up the mail account's daily limit: it is spread over days, in its order. An
-   * email that was dropped is queued again. Never use it for a personal link, which somebody waits for. Returns how
-   * many emails it queued.
+   * email that was dropped or has expired is queued again. Never use it for a personal link, which somebody waits
+   * for. Returns how many emails it queued.
    */
   readonly announce: (mails: readonly Mail[]) => Promise<number>;
   /** How many emails of one announcement leave in a day. Undefined if the account has no daily limit. */

@@ -17,7 +17,7 @@ import {
   buildMailItem,
   buildPendingMailRecord,
   claimMail,
-  requeueDroppedMails,
+  requeueMails,
   storeMails,
   uniqueMails,
 } from "../dynamodb/messaging/mail-outbox.ts";
@@ -242,7 +242,7 @@ export function sesMailer(
   };
 }
 
-/** Schedules and stores the emails of a list that are new or were dropped, and returns their records. */
+/** Schedules and stores the emails of a list that are new, were dropped or have expired, and returns their records. */
 async function storeAnnouncements(
   table: WorkTable,
   mails: readonly Mail[],
@@ -255,15 +255,17 @@ async function storeAnnouncements(
   const states = new Map(stored.map(({ id, state }) => [id, state]));
   const isNew = ({ id }: Mail) => !states.has(id);
   const wasDropped = ({ id }: Mail) => states.get(id) === "dropped";
+  const hasExpired = ({ id }: Mail) => states.get(id) === "expired";
 
   const scheduled = scheduleAnnouncements(
-    mails.filter((mail) => isNew(mail) || wasDropped(mail)),
+    mails.filter((mail) => isNew(mail) || wasDropped(mail) || hasExpired(mail)),
     stored,
     pace,
   );
   return [
     ...(await storeMails(table, scheduled.filter(isNew), pace.now)),
-    ...(await requeueDroppedMails(table, scheduled.filter(wasDropped), pace.now)),
+    ...(await requeueMails(table, scheduled.filter(wasDropped), "dropped", pace.now)),
+    ...(await requeueMails(table, scheduled.filter(hasExpired), "expired", pace.now)),
   ];
 }
 

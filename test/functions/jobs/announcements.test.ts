@@ -116,6 +116,18 @@ describe("a pledge's invitation", () => {
     expect(new Set(outbox.sent.map(({ to }) => to)).size).toBe(7);
   });
 
+  it("is sent by an extension if it expired in an outage", async () => {
+    outbox.service.isDown = true;
+    await postPledge(deps, "2022-11-30");
+    deps.setNow("2022-11-01T03:00:00.000Z");
+    await sendMail(deps);
+    outbox.service.isDown = false;
+    expect(await passDays(1)).toEqual([0]);
+
+    await postPledge(deps, "2022-12-15");
+    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([3, 6, 7]);
+  });
+
   it("is dropped once the unit has signed, and no extension repeats it", async () => {
     await postPledge(deps, "2022-11-30");
     const [year] = await deps.registry.listCampaignYears();

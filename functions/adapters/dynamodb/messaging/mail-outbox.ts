@@ -89,15 +89,16 @@ export async function storeMails(table: WorkTable, mails: readonly Mail[], at: I
   return (await mapInBatches(splitIntoBatches(records, mailsPerTransaction), store)).flat();
 }
 
-/** Queues dropped emails again, and returns the records of those that no other caller queued first. */
-export async function requeueDroppedMails(
+/** Queues again the emails that were given up in `state`, and returns those that no other caller queued first. */
+export async function requeueMails(
   table: WorkTable,
   mails: readonly Mail[],
+  state: "dropped" | "expired",
   at: Instant,
 ): Promise<MailRecord[]> {
   const requeued = await mapInBatches(mails, async (mail) => {
     const record = buildPendingMailRecord(mail, at);
-    const isSaved = await tryWrite(table.write([{ put: buildMailItem(record), when: { state: "dropped" } }]));
+    const isSaved = await tryWrite(table.write([{ put: buildMailItem(record), when: { state } }]));
     return isSaved ? [record] : [];
   });
   return requeued.flat();
