@@ -82,10 +82,14 @@ function listNotes(task: TaskRow, language: Language): string[] {
 
   if (task.kind === "ballot") notes.push(messages.voted);
   if (task.kind === "secondPerson") notes.push(messages.secondPerson);
-  if (task.intakeEnds !== undefined)
-    notes.push(`${messages.canWait} ${describeIntake(task.intakeEnds, task.seasonCloses, language)}`);
+  const councilNote = findCouncilNote(task, language);
+  if (task.intakeEnds !== undefined) {
+    const missesCouncilAfterIntake = councilNote !== undefined && councilNote.days.lastDay <= task.intakeEnds;
+    if (!missesCouncilAfterIntake) notes.push(messages.canWait);
+    notes.push(describeIntake(task.intakeEnds, task.seasonCloses, language));
+  }
   if (task.kind === "councilSession" && task.isOptional) notes.push(messages.canWait);
-  notes.push(findCouncilNote(task, language)?.text ?? "");
+  notes.push(councilNote?.text ?? "");
   if (task.isPassedOn) notes.push(messages.passedOn);
   if (task.tasks.some(({ isUnheld }) => isUnheld)) notes.push(messages.unheld);
 

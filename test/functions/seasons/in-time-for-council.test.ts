@@ -131,3 +131,21 @@ it.each([
   const { text } = parsePage(await showSeason(deps, aSignedInRequest(signedInAs("desk"), { query })));
   expect([text.includes("không kịp cuộc họp"), text.includes(lastDay)]).toEqual([isWarned, isWarned]);
 });
+
+describe("the leader's task during intake", () => {
+  const canWait = "Chưa cần làm ngay";
+
+  it("does not say that it can wait if the last day comes before intake has ended", async () => {
+    await startSeason("2022-11-01", "2022-10-17");
+    await reach("cluster-vote");
+    const home = await readHome(leader);
+    expect(home).toContain(lastDay);
+    expect(home).not.toContain(canWait);
+  });
+
+  it("says so if a vote after intake still reaches the meeting", async () => {
+    await startSeason("2022-11-01", "2022-10-12");
+    await reach("cluster-vote");
+    expect(await readHome(leader)).toContain(canWait);
+  });
+});
