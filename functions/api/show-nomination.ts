@@ -81,6 +81,10 @@ async function loadRow(deps: RowDeps, viewer: Viewer, nomination: Nomination): P
 
 /** Clients recognise an entry by its title, so the API keeps these where pages use other words. */
 const releasedTitles: Partial<Record<NominationEvent["kind"], Record<Language, string>>> = {
+  "passed-on": {
+    vi: "Chưa có trả lời, đã chuyển người khác xử lý thay",
+    en: "No answer: passed to someone who can act instead",
+  },
   reassigned: { vi: "Chuyển nơi khác thẩm định", en: "Reassigned" },
   signed: { vi: "Ký quyết định", en: "Decision signed" },
   "stage-escalated": {

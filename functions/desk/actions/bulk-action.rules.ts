@@ -44,4 +44,6 @@ export function canApplyBulkAction(
 }
 
 export const commonSeatChoices = (choices: readonly (readonly SeatChoice[])[]): readonly SeatChoice[] =>
-  (choices[0] ?? []).filter(({ value }) => choices.every((list) => list.some((seat) => seat.value === value)));
+  (choices[0] ?? [])
+    .filter(({ value }) => choices.every((list) => list.some((seat) => seat.value === value)))
+    .map((common) => choices.flat().find(({ value, barsDesk }) => value === common.value && barsDesk) ?? common);

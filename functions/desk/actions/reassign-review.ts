@@ -1,7 +1,7 @@
 import { buildMovedReviewNotices } from "#functions/nominations/dossier/recipients.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { reviewingRoles } from "#functions/nominations/stages/pending-work.ts";
-import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
+import { applyReassignment, countJudgesNeeded } from "#functions/nominations/stages/reassignment.rules.ts";
 import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -82,6 +82,10 @@ export async function loadReassignmentChoices(
 
   return groupBySeat(holders, organisations)
     .filter(({ value }) => holder === undefined || value !== seatKey(holder))
+    .map((choice) => ({
+      ...choice,
+      barsDesk: choice.seat.role === "desk" && choice.people.length < countJudgesNeeded(nomination),
+    }))
     .toSorted((a, b) => compareUnitNames(a.organisation, b.organisation));
 }
 

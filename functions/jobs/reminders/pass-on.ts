@@ -6,7 +6,7 @@ import {
 } from "#functions/nominations/dossier/recipients.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
-import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
+import { applyReassignment, countJudgesNeeded } from "#functions/nominations/stages/reassignment.rules.ts";
 import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
@@ -141,11 +141,6 @@ async function moveReviewToDesk(
   const recused = await loadRecusedHolders(deps, nomination, stage.stage, deskSeat);
   const mails = await buildMovedReviewNotices(deps, stage, next);
   return { after: next.after, events: [next.event], stage: { ...next.stage, recused }, mails };
-}
-
-/** Nobody appraises a dossier twice, so the desk needs a second person if its own appraisal is still to come. */
-function countJudgesNeeded({ route, current }: Nomination): number {
-  return route.slice(current + 1).some(({ name }) => name === "appraisal") ? 2 : 1;
 }
 
 /** The bloc's leader can still open the vote. */

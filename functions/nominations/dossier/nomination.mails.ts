@@ -135,7 +135,7 @@ export const allReviewersRecusedMail = (
     `Cần giao người thẩm định: ${context.nomination.nominee.name}, ${awardName(context.nomination)}`,
     [
       paragraph(
-        `Người được giao thẩm định hồ sơ dưới đây (${names.join("; ")}) là người của đơn vị liên quan, đã lập hồ sơ hoặc đã cho ý kiến ở bước trước, nên không được thẩm định. Vai trò đó không còn ai khác. Xin chọn nơi khác thẩm định.`,
+        `Người được giao thẩm định hồ sơ dưới đây (${names.join("; ")}) là người của đơn vị liên quan, đã lập hồ sơ hoặc đã cho ý kiến ở bước trước, nên không được thẩm định. Vai trò đó không còn ai khác. Xin chọn nơi khác thẩm định, hoặc đề nghị người quản trị danh bạ ghi thêm người thẩm định.`,
       ),
       nominationFactsBlock(context, stage),
       {

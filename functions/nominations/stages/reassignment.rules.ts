@@ -33,3 +33,8 @@ export function applyReassignment(
     },
   };
 }
+
+/** Nobody appraises a dossier twice, so the desk needs a second person if its own appraisal is still to come. */
+export function countJudgesNeeded({ route, current }: Nomination): number {
+  return route.slice(current + 1).some(({ name }) => name === "appraisal") ? 2 : 1;
+}

@@ -130,6 +130,7 @@ function eventTitle(event: NominationEvent, language: Language): string {
   const { kind, facts, actor } = event;
   const messages = timelineMessages[language];
   if (kind === "reassigned") return reassignmentTitle(event, language);
+  if (kind === "passed-on" && facts["to"] === "administrator") return messages.administratorsAsked;
   if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
     return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
 

@@ -1,12 +1,13 @@
+import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { missedDraftDays } from "#functions/nominations/submit/submit-work.rules.ts";
 import { findStageTurn } from "#functions/nominations/turn/turn.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import { type ListedWork, markCut, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { MissedDrafts, OpenCount, Stall } from "#schemas/nominations/stage.ts";
+import type { MissedDrafts, OpenCount, StageRecord, Stall } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
+import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import {
   isCountBlocked,
   isCountOverdue,
@@ -44,41 +45,44 @@ export async function loadQueuedWork(deps: WorkDeps, { dossiers, known }: Person
 export async function loadStalledWork(deps: WorkDeps, { stalls, known }: PersonLists): Promise<ListedWork[]> {
   const now = deps.clock.now();
   const nominations = await deps.nominations.findMany(stalls.items.map(({ nominationId }) => nominationId));
-  const vacant = nominations.filter((nomination) => findCurrentStall(stalls.items, nomination)?.kind === "vacant");
-  const [dossiers, heldSeatKeys] = await Promise.all([
+  const selectStalled = (kind: Stall["kind"]) =>
+    nominations.filter((nomination) => findCurrentStall(stalls.items, nomination)?.kind === kind);
+  const recused = selectStalled("recused").filter(isInReview);
+  const [dossiers, terms, stages] = await Promise.all([
     loadDossiers(deps, nominations, known),
-    loadHeldSeatKeys(deps, vacant, now),
+    loadTodaysTerms(deps, [...selectStalled("vacant"), ...recused], now),
+    deps.nominations.findCurrentStages(recused),
   ]);
 
   const work = dossiers.flatMap((dossier) => {
     const recorded = findCurrentStall(stalls.items, dossier.nomination);
-    const stall = isVacancyFilled(recorded, dossier, heldSeatKeys, now) ? undefined : recorded;
-    return listWithStall({ ...dossier, stall }, now);
+    const stage = stages.find(({ nominationId }) => nominationId === dossier.nomination.id);
+    const hasEnded = recorded?.kind === "vacant" ? isVacancyFilled(dossier, terms, now) : hasJudge(stage, terms);
+    return listWithStall({ ...dossier, stall: hasEnded ? undefined : recorded }, now);
   });
   return markCut(work, stalls.hasMore);
 }
 
-/** Loads the keys of the seats that are held today in the organisations that hold these nominations. */
-async function loadHeldSeatKeys(
+/** Loads the terms that are in force today in the organisations that hold these nominations. */
+async function loadTodaysTerms(
   { registry }: WorkDeps,
   nominations: readonly ListedNomination[],
   now: Instant,
-): Promise<Set<string>> {
-  const organisationIds = nominations.flatMap(({ holder }) => (holder ? [holder.organisationId] : []));
-  const terms = (await Promise.all(organisationIds.map((id) => registry.listSeatsByOrganisation(id)))).flat();
-  return new Set(terms.filter((term) => isInForce(term, toLocalDate(now))).map(seatKey));
+): Promise<PersonRole[]> {
+  const organisationIds = new Set(nominations.flatMap(({ holder }) => (holder ? [holder.organisationId] : [])));
+  const terms = (await Promise.all([...organisationIds].map((id) => registry.listSeatsByOrganisation(id)))).flat();
+  return terms.filter((term) => isInForce(term, toLocalDate(now)));
 }
 
-function isVacancyFilled(
-  stall: Stall | undefined,
-  dossier: DossierRecord,
-  heldSeatKeys: ReadonlySet<string>,
-  now: Instant,
-): boolean {
-  if (stall?.kind !== "vacant") return false;
-
+function isVacancyFilled(dossier: DossierRecord, terms: readonly PersonRole[], now: Instant): boolean {
   const seat = findStageTurn(dossier, now)?.seat;
-  return seat !== undefined && heldSeatKeys.has(seatKey(seat));
+  return seat !== undefined && terms.some((term) => seatKey(term) === seatKey(seat));
+}
+
+/** Whether somebody who is not recused holds a review's seat. */
+function hasJudge(review: StageRecord | undefined, terms: readonly PersonRole[]): boolean {
+  if (!review) return false;
+  return terms.some((term) => seatKey(term) === seatKey(review.holder) && !review.recused?.includes(term.personId));
 }
 
 /** Lists a dossier's work and, if its stage is stalled, the desk's work of resolving that. */

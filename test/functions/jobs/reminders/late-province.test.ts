@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
 import { showHome } from "#functions/home/show-home.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
@@ -68,6 +69,15 @@ describe("a province's appraisal that is five working days late", () => {
     expect(text).not.toMatch(/đã (được )?chuyển/u);
   });
 
+  it("is not said to have moved in the unit's history either", async () => {
+    await openReview(twoAppraisals);
+    await sweepOn("2022-10-24");
+
+    const { text } = parsePage(await openDossier("hoa"));
+    expect(text).toContain("Chưa có trả lời, đã báo quản trị viên");
+    expect(text).not.toContain("đã chuyển người khác");
+  });
+
   it("can still be moved by hand", async () => {
     await openReview(twoAppraisals);
     await sweepOn("2022-10-24");
@@ -88,6 +98,28 @@ describe("a province's appraisal that is five working days late", () => {
   });
 });
 
+describe("the form that moves an appraisal by hand", () => {
+  const warning = "Nếu giao cho Nguyễn Thị Sổ, hồ sơ sẽ dừng";
+  const readForm = async () =>
+    parsePage(await reassignStage(deps, aSignedInRequest(signedInAs("admin"), { params: { id } }))).text;
+
+  it("warns that a desk of one is then barred from its own appraisal", async () => {
+    await openReview(twoAppraisals);
+    expect(await readForm()).toContain(warning);
+  });
+
+  it("has no warning for a desk of two", async () => {
+    await deps.importRegistryFile(secondDeskOfficer);
+    await openReview(twoAppraisals);
+    expect(await readForm()).not.toContain("hồ sơ sẽ dừng");
+  });
+
+  it("has no warning if no second appraisal follows", async () => {
+    await openReview(["province-review", "decision"]);
+    expect(await readForm()).not.toContain("hồ sơ sẽ dừng");
+  });
+});
+
 describe("a dossier that the desk appraised in its province's place", () => {
   beforeEach(async () => {
     const actor = { kind: "person", personId: "desk", name: "Nguyễn Thị Sổ", ...deskSeat } as const;
@@ -101,6 +133,14 @@ describe("a dossier that the desk appraised in its province's place", () => {
     const appointment = body.indexOf(appointPath(deskSeat.organisationId, "desk"));
     expect(appointment).toBeGreaterThan(0);
     expect(appointment).toBeLessThan(body.indexOf(`${id}/reassign`));
+  });
+
+  it("is no longer called stalled once the desk has a second officer, also before the next sweep", async () => {
+    const readHome = async () => parsePage(await showHome(deps, aSignedInRequest(signedInAs("admin")))).text;
+    expect(await readHome()).toContain("không được tự thẩm định");
+
+    await deps.importRegistryFile(secondDeskOfficer);
+    expect(await readHome()).not.toContain("không được tự thẩm định");
   });
 
   it("gives the province a task for its missing submission", async () => {
