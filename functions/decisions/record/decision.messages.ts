@@ -100,8 +100,8 @@ export const decisionDetailMessages = defineMessages({
         next: "Hiện không có ai ký được quyết định này. Người quản trị cần ghi người ký hoặc người ký thay.",
       },
       enough: {
-        title: `Không gửi thêm: việc này đã hết ${maxReminders} lượt nhắc`,
-        next: "Tính cả thư nhắc tự động. Xin gọi điện cho Chủ tịch, hoặc nhờ người quản trị cử người ký thay.",
+        title: `Không gửi thêm: mỗi việc có nhiều nhất ${maxReminders} thư nhắc`,
+        next: "Tính cả thư nhắc tự động và thư chưa đi được. Xin gọi điện cho Chủ tịch, hoặc nhờ người quản trị cử người ký thay.",
       },
       reminded: { title: "Thư nhắc đang được gửi", next: "Đường dẫn mới thay cho đường dẫn cũ." },
       before: {
@@ -234,8 +234,8 @@ export const decisionDetailMessages = defineMessages({
     notices: {
       merit: { title: "The merit line was saved", next: "The signer will see it in the draft." },
       enough: {
-        title: `No reminder was sent: all ${maxReminders} are used up`,
-        next: "Automatic reminders count too. Please phone the chairman, or ask an administrator to name a stand-in.",
+        title: `No reminder was sent: a task has at most ${maxReminders}`,
+        next: "Automatic reminders count too, also while they wait to leave. Please phone the chairman, or ask an administrator to name a stand-in.",
       },
       unheld: {
         title: "No reminder was sent",

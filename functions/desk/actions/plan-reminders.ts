@@ -31,6 +31,7 @@ export type PlannedReminders = {
   /** True if a nomination has had its last reminder, even if that was today. */
   readonly hasReachedLimit: boolean;
   readonly mailIdFor: (person: Person) => string;
+  readonly hasExpiredDigest: (person: Person) => boolean;
 };
 
 /** Sorts nominations by what a reminder can do for them. It writes nothing. */
@@ -38,7 +39,8 @@ export async function planReminders(deps: PlanDeps, nominations: readonly Nomina
   const remindable = (await loadDossiers(deps, nominations))
     .filter((dossier) => isRemindable(findStageWork(dossier, deps.clock.now())))
     .map(({ nomination }) => nomination);
-  const { allowed, hasReachedLimit } = await applyReminderLimit(deps, remindable);
+  const { undelivered } = await deps.mailRecords.listLatestUndelivered(deps.clock.now());
+  const { allowed, hasReachedLimit } = await applyReminderLimit(deps, remindable, undelivered);
   const plans = (await mapInBatches(allowed, (nomination) => planReminder(deps, nomination))).flat();
   const held = plans.filter(({ people }) => people.length > 0);
   const { idFor, recordsOf } = await loadTodaysReminders(deps, held);
@@ -50,6 +52,7 @@ export async function planReminders(deps: PlanDeps, nominations: readonly Nomina
     earlier: held.flatMap((plan) => (isDue(plan) ? [] : recordsOf(plan).filter((record) => record !== undefined))),
     hasReachedLimit,
     mailIdFor: idFor,
+    hasExpiredDigest: ({ id }) => undelivered.get(id)?.some(({ state }) => state === "expired") ?? false,
   };
 }
 

@@ -89,21 +89,23 @@ export function buildOutcomeUrl({ count, earlier, unheld, hasReachedLimit }: Rem
  */
 async function buildReminderMails(
   deps: RemindDeps,
-  { due, spent, mailIdFor }: PlannedReminders,
+  { due, spent, mailIdFor, hasExpiredDigest }: PlannedReminders,
   total: number | undefined,
 ): Promise<ReadonlyMap<ReminderPlan, readonly Mail[]>> {
   if (due.length === 0) return new Map();
 
   const named = [...(await mapInBatches(spent, (nomination) => planReminder(deps, nomination))).flat(), ...due];
   const people = new Map(due.flatMap((plan) => plan.people.map((person) => [person.id, person])));
-  const mails = [...people.values()].map((to) =>
-    manualReminderMail(
+  const mails = [...people.values()].map((to) => {
+    const mail = manualReminderMail(
       { id: mailIdFor(to), to, publicUrl: deps.publicUrl, now: deps.clock.now() },
       named
         .filter((plan) => isAsked(plan, to.id))
         .map(({ work }) => ({ ...work, total, hasMore: total !== undefined })),
-    ),
-  );
+    );
+    // Pages report an expired digest until a later email that is recorded under its reader has left.
+    return hasExpiredDigest(to) ? { ...mail, about: [to.id] } : mail;
+  });
   return new Map(due.map((plan) => [plan, [...mails.filter(({ to }) => isAsked(plan, to.personId)), ...plan.others]]));
 }
 

@@ -37,7 +37,7 @@ export const nominationMessages = defineMessages({
     ownerRests: "Ông/bà không cần làm gì",
     allRecused: {
       province: "Không người thẩm định nào hiện có được thẩm định hồ sơ này. Quản trị viên cần cử thêm một người.",
-      national: "Không ai ở nơi đang giữ được thẩm định hồ sơ này. Ban Tổ chức cán bộ cần chuyển nơi khác thẩm định.",
+      national: "Không ai ở nơi đang giữ được thẩm định hồ sơ này. Cần thêm người thẩm định, hoặc chuyển nơi khác.",
     },
     ownerRestsNext: "Khi có kết quả hoặc cần bổ sung, hệ thống gửi thư báo.",
     ended: {
@@ -148,8 +148,8 @@ export const nominationMessages = defineMessages({
         next: "Không có ai đang giữ mà xử lý được hồ sơ này. Hãy ghi người phụ trách hoặc chuyển nơi khác.",
       },
       enough: {
-        title: `Không gửi thêm: việc này đã hết ${maxReminders} lượt nhắc`,
-        next: "Tính cả thư nhắc tự động. Xin gọi điện cho người đang giữ hồ sơ.",
+        title: `Không gửi thêm: mỗi việc có nhiều nhất ${maxReminders} thư nhắc`,
+        next: "Tính cả thư nhắc tự động và thư chưa đi được. Xin gọi điện cho người đang giữ hồ sơ.",
       },
       reminded: { title: "Thư nhắc đang được gửi", next: "Thư mới thay cho thư trước." },
       changed: {
@@ -186,7 +186,7 @@ export const nominationMessages = defineMessages({
     ownerRests: "There is nothing for you to do",
     allRecused: {
       province: "None of the present reviewers may appraise this dossier. An administrator must appoint another.",
-      national: "None of its holders may appraise this dossier. The desk must reassign it.",
+      national: "None of its holders may appraise this dossier. It needs another reviewer, or must be reassigned.",
     },
     ownerRestsNext: "You will get an email with the result or with what is missing.",
     ended: {
@@ -308,8 +308,8 @@ export const nominationMessages = defineMessages({
         next: "If the text is changed later, the generated documents have to be confirmed again.",
       },
       enough: {
-        title: `No reminder was sent: all ${maxReminders} are used up`,
-        next: "Automatic reminders count too. Please phone the holder.",
+        title: `No reminder was sent: a task has at most ${maxReminders}`,
+        next: "Automatic reminders count too, also while they wait to leave. Please phone the holder.",
       },
       unheld: {
         title: "No reminder was sent",

@@ -52,6 +52,10 @@ export function chooseUnreached(unreached: readonly UnreachedRecipient[]): Unrea
 export const hasUnsentMail = (unreached: readonly UnreachedRecipient[]): boolean =>
   unreached.some(({ mail }) => mail !== "bounced");
 
+/** Whether an email to one of these people was given up unsent. A reminder may then replace it, beyond the limit. */
+export const hasExpiredMail = (unreached: readonly UnreachedRecipient[]): boolean =>
+  unreached.some(({ mail }) => mail === "expired");
+
 type Addressee = Pick<Person, "addressChangedAt" | "id">;
 
 /** Whether a reminder to these people would only bounce again. */

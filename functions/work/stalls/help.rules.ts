@@ -4,7 +4,12 @@ import {
   type SignerReminderRefusal,
 } from "#functions/decisions/sign/signature-work.rules.ts";
 import { canReassignStage, nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { areAllBouncing, hasUnsentMail, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import {
+  areAllBouncing,
+  hasExpiredMail,
+  hasUnsentMail,
+  type UnreachedRecipient,
+} from "#functions/platform/mails/unreached.rules.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
@@ -207,7 +212,7 @@ export const isRemindable = (work: Work | undefined): work is Work =>
 
 /** Says why the desk cannot remind a stage's holders now. */
 export function findReminderRefusal(
-  { nomination, work, eligible, isRemindedToday }: DossierWait,
+  { nomination, work, eligible, unreached, isRemindedToday }: DossierWait,
   queueHead: ListedNomination | undefined,
   now: Instant,
 ): ReminderRefusal | undefined {
@@ -216,7 +221,7 @@ export function findReminderRefusal(
   if (isRemindedToday) return "before";
 
   const hasReminderLeft = mayRemindAgain(nomination, now) && (!queueHead || mayRemindAgain(queueHead, now));
-  return hasReminderLeft ? undefined : "enough";
+  return hasReminderLeft || hasExpiredMail(unreached) ? undefined : "enough";
 }
 
 /** The day's reminder may be repeated even if it was the last, in case it bounced. */

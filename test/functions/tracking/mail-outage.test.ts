@@ -2,10 +2,13 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
 import { sendMail } from "#functions/jobs/email/send-mail.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { sendDailyDigestNow, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { buildStall } from "#functions/work/stalls/stall.rules.ts";
@@ -179,6 +182,46 @@ describe("while no email leaves", () => {
     goToDay(16);
     await sendDailyDigestNow(deps, lan);
     expect((await readPages()).trace).not.toContain("Thư chưa tới");
+  });
+
+  async function remindFromTrace() {
+    const form = new URLSearchParams({ form: nominationFormId((await deps.nominations.find(id))!) });
+    return remindHolder(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", params: { id }, form }));
+  }
+
+  function remindFromBoard() {
+    const form = new URLSearchParams({ act: "remind", holder: "reviewer@lm-kon-tum" });
+    return handleBulkAction(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", form }));
+  }
+
+  it.each([
+    ["trace", remindFromTrace],
+    ["board", remindFromBoard],
+  ] as const)("a holder whose last reminder expired can be reminded once more from the %s", async (page, remind) => {
+    await nominateUnannounced();
+    goToDay(14);
+    await deps.mailer.send(aMail("lan"));
+    goToDay(29);
+    await sendMail(deps);
+    outbox.service.isDown = false;
+    expect((await readPages())[page]).toContain("Nhắc lại");
+
+    await remind();
+    goToDay(30);
+    await deps.mailRecords.resolveBounces();
+    await remind();
+    expect(outbox.sent.filter(({ to }) => to === lan.email)).toHaveLength(1);
+    expect((await readPages())[page]).toContain("hết lượt nhắc");
+  });
+
+  it("an old form queues no further reminder, and does not say that the others have left", async () => {
+    await queueDigests([7, 14, 18]);
+    const query = new URL(String((await remindFromTrace()).headers?.["location"]), "http://x").searchParams;
+    const { text } = parsePage(
+      await showDossier(deps, aSignedInRequest(signedInAs("admin"), { params: { id }, query })),
+    );
+    expect(text).toMatch(/Không gửi thêm.*thư chưa đi được/su);
+    expect(text).not.toMatch(/hết (\d )?lượt nhắc/u);
   });
 
   it("a bounce beside an older waiting email offers only the bounced address", async () => {

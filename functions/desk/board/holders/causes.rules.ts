@@ -1,5 +1,5 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
-import { chooseUnreached, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { chooseUnreached, hasExpiredMail, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { type HeldCount, isUndecided, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
 import {
   dropMisleadingSteps,
@@ -153,6 +153,8 @@ function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
 
   const kind = isVacant ? "vacant" : "unreached";
   const handOvers = offerReassignment(holder.key, selectReassignable(holder.counts, context), false);
+  const isOwnSeat = holder.people.some(({ id }) => id === context.judge.person.id);
+  const steps = chosen?.mail === "expired" && !isOwnSeat ? offerHolderReminder(holder, context) : [];
   return [
     {
       kind,
@@ -160,7 +162,7 @@ function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
       notes: explainUnreached(unreached, language),
       examples: [],
       actions: offerRemedies(
-        listRemedies({ stall: { kind, personId: chosen?.personId, mail: chosen?.mail }, seat, handOvers, now }),
+        listRemedies({ stall: { kind, personId: chosen?.personId, mail: chosen?.mail }, seat, steps, handOvers, now }),
         context,
       ),
     },
@@ -248,14 +250,11 @@ function describeDelays(late: readonly HeldCount[], language: Language): string 
 }
 
 function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[] {
-  const { judge, returnTo, now } = context;
-  const { key, seat, people, unreached, counts, isRemindedToday } = holder;
+  const { judge, now } = context;
+  const { key, seat, people, counts } = holder;
   if (people.some(({ id }) => id === judge.person.id)) return [{ name: "own", href: routes.home() }];
   const overdue = selectOverdueToRemind(counts);
-  const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
-  const reminder = offerReminder(refusal, routes.deskBulkAction(), { act: "remind", holder: key, to: returnTo });
-  const offered = overdue.length === 0 ? [] : dropMisleadingSteps(reminder, people, unreached);
-  const steps = offered.map((action) => ({ ...action, count }));
+  const steps = offerHolderReminder(holder, context);
   const missedInProvince = overdue.filter(isProvincial).flatMap(({ due }) => due ?? []);
   const handOvers = [
     ...offerReassignment(key, selectReassignable(overdue, context), true),
@@ -263,6 +262,19 @@ function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[]
     ...offerStandIn(seat),
   ];
   return offerRemedies(listRemedies({ stall: { kind: "overdue" }, seat, steps, handOvers, now }), context);
+}
+
+function offerHolderReminder(holder: Holder, { returnTo, now }: CauseContext): HelpAction[] {
+  const { key, seat, people, unreached, counts, isRemindedToday } = holder;
+  const overdue = selectOverdueToRemind(counts);
+  if (overdue.length === 0) return [];
+
+  const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
+  // The units share a row, and its reminder leaves out those who have had their last.
+  const replacesExpired = refusal === "enough" && seat !== undefined && hasExpiredMail(unreached);
+  const fields = { act: "remind", holder: key, to: returnTo };
+  const reminder = offerReminder(replacesExpired ? undefined : refusal, routes.deskBulkAction(), fields);
+  return dropMisleadingSteps(reminder, people, unreached).map((action) => ({ ...action, count }));
 }
 
 /** A province's own review can pass only to the desk. */

@@ -43,7 +43,7 @@ it("counts reminders by hand and automatic ones together, and tells the desk whe
   expect(countMailsTo("lan"), "the request and three reminders").toBe(4);
   const query = new URLSearchParams({ said: "enough" });
   const page = await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id }, query }));
-  expect(String(page.body)).toContain("đã hết 3 lượt nhắc");
+  expect(String(page.body)).toContain("nhiều nhất 3 thư nhắc");
   expect(String(page.body)).not.toContain(`${id}/remind`);
 });
 
