@@ -24,6 +24,10 @@ describe("every page", () => {
     expect(page).toContain("width=device-width, initial-scale=1");
   });
 
+  it("lets a phone's own text size apply", () => {
+    expect(page).toContain('<meta name="text-scale" content="scale"/>');
+  });
+
   it("shows the navigation for the viewer's seats and marks the current page", () => {
     const atDesk = renderComponent(<Layout title="x" />, {
       ...pageContext,
