@@ -2,8 +2,9 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { createBrowser } from "#infra/scenarios/demo/browser.ts";
-import { readProgress, type StepName } from "#infra/scenarios/tour/progress.ts";
+import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";
+import { createBrowser, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { actors, readProgress, type StepName } from "#infra/scenarios/tour/progress.ts";
 import { playStep, prepareStep } from "#infra/scenarios/tour/steps.ts";
 import { createRun, type TourRun } from "#infra/scenarios/tour/tour-run.ts";
 import { createTour } from "#infra/scenarios/tour/tour.ts";
@@ -19,6 +20,8 @@ afterAll(() => host[Symbol.asyncDispose]());
 const headersOf = (run: TourRun) => ({ accept: "text/html", cookie: `tour=${run.secret}.on; language=en` });
 const read = async (run: TourRun, path: string) =>
   parse(await (await fetch(host.url + path, { headers: headersOf(run) })).text());
+const post = (run: TourRun, path: string, body: URLSearchParams) =>
+  fetch(host.url + path, { method: "POST", headers: headersOf(run), body, redirect: "manual" });
 
 async function playUntil(run: TourRun, step: StepName) {
   for (let steps = 0; steps < 6; steps++) {
@@ -31,17 +34,11 @@ async function playUntil(run: TourRun, step: StepName) {
 
 /** Sends the last form of a step as the visitor, whose cookie makes the tour follow her. */
 async function sendAsVisitor(run: TourRun, path: string, fields: URLSearchParams) {
-  const response = await fetch(host.url + path, {
-    method: "POST",
-    headers: headersOf(run),
-    body: fields,
-    redirect: "manual",
-  });
-  expect(response.status).toBe(303);
+  expect((await post(run, path, fields)).status).toBe(303);
   return readProgress(host.url, run);
 }
 
-async function vote(run: TourRun, step: StepName, choice: string, reason = "") {
+async function fillBallot(run: TourRun, step: StepName, choice: string, reason = "") {
   const path = await playUntil(run, step);
   const voter = createBrowser(host.url);
   const isBallot = ({ action }: { action: string }) => action === host.url + path;
@@ -49,7 +46,12 @@ async function vote(run: TourRun, step: StepName, choice: string, reason = "") {
   const review = await voter.send(await voter.open(path), isBallot, { step: "review", ...answers });
   const { fields } = review.forms.find(isBallot)!;
   fields.set("step", "cast");
-  return sendAsVisitor(run, path, fields);
+  return { path, fields };
+}
+
+async function vote(...answer: Parameters<typeof fillBallot>) {
+  const { path, fields } = await fillBallot(...answer);
+  return sendAsVisitor(answer[0], path, fields);
 }
 
 it("returns the dossier at each vote, and then links the winner's email", async () => {
@@ -58,6 +60,9 @@ it("returns the dossier at each vote, and then links the winner's email", async 
     const { nomination } = await vote(run, step, "return", `Thiếu chữ ký ở bước ${step}.`);
     expect(nomination?.state).toBe("returned");
     expect(JSON.stringify(nomination?.returnReasons)).toContain(step);
+
+    await playStep(host, run, await readProgress(host.url, run));
+    expect((await readProgress(host.url, run)).step).toBe(step);
   }
 
   const path = await playUntil(run, "decision");
@@ -69,6 +74,47 @@ it("returns the dossier at each vote, and then links the winner's email", async 
     const link = (await read(run, page)).querySelector("a[href^='/_local/mail/']")!;
     expect((await read(run, link.attributes["href"]!)).text).toContain(nomination!.decision!.number);
   }
+});
+
+it("has a corrected paper to resubmit after each vote's return, although a vote names none", async () => {
+  const run = createRun();
+  const clerk = await signedInBrowser(host.url, actors.submit);
+  for (const reason of ["Thiếu chữ ký.", "Vẫn thiếu chữ ký."]) {
+    const progress = await vote(run, "cluster-vote", "return", reason);
+
+    // She may open the returned dossier twice.
+    await prepareStep(host, run, progress);
+    const { html } = await clerk.open((await prepareStep(host, run, progress))!);
+
+    expect(parse(html).querySelector("main")?.text).toContain(reason);
+    expect(parse(html).querySelector("main")?.text).not.toContain(submitMessages.vi.unchangedTitle);
+  }
+});
+
+it("replaces the paper that a reviewer asks about", async () => {
+  const run = createRun();
+  const path = await playUntil(run, "province-review");
+  const { fields } = (await createBrowser(host.url).open(path)).forms.find((form) => form.fields.has("why-minutes"))!;
+  fields.set("answer", "return");
+  fields.set("fix-submission-letter", "yes");
+  fields.set("why-submission-letter", "Thiếu chữ ký.");
+  await playStep(host, run, await sendAsVisitor(run, path, fields));
+
+  const review = await read(run, await playUntil(run, "province-review"));
+
+  expect(review.querySelectorAll(".changes li").map(({ text }) => text)).toEqual([
+    expect.stringMatching(/Thiếu chữ ký.*File replaced/),
+  ]);
+});
+
+it("leads both requests of a double press back to the tour", async () => {
+  const run = createRun();
+  const { path, fields } = await fillBallot(run, "cluster-vote", "return", "Thiếu chữ ký.");
+
+  const responses = await Promise.all([post(run, path, fields), post(run, path, fields)]);
+
+  expect(responses.map(({ headers }) => headers.get("location"))).toEqual(["/_local/tour", "/_local/tour"]);
+  expect((await readProgress(host.url, run)).nomination?.state).toBe("returned");
 });
 
 it("outvotes a lone “Do not agree” at each vote", async () => {

@@ -41,10 +41,15 @@ export function requiredSampleDocuments(award: AwardCode): DossierFile[] {
   );
 }
 
+export const markAsCorrected = (file: DossierFile): Promise<DossierFile> =>
+  markCopy(file, { printed: "DEMO - CORRECTED COPY", nameSuffix: "đã sửa" });
+
+type CopyMark = { readonly printed: string; readonly nameSuffix: string };
+
 /** Changes the PDF as well as its name, because the same file sent again is no change. */
-export async function markAsCorrected(file: DossierFile): Promise<DossierFile> {
+export async function markCopy(file: DossierFile, { printed, nameSuffix }: CopyMark): Promise<DossierFile> {
   const document = await PDFDocument.load(file.bytes, { updateMetadata: false });
-  document.getPage(0).drawText("DEMO - CORRECTED COPY", { x: 60, y: 20, size: 12 });
-  const fileName = file.fileName.replace(".pdf", " - đã sửa.pdf");
+  document.getPage(0).drawText(printed, { x: 60, y: 20, size: 12 });
+  const fileName = file.fileName.replace(".pdf", ` - ${nameSuffix}.pdf`);
   return { ...file, fileName, bytes: await document.save() };
 }

@@ -48,7 +48,7 @@ export async function prepareStep(host: Host, run: TourRun, progress: Progress):
 /** Drafts the dossier, or corrects a returned one. Returns the page on which the visitor continues. */
 async function prepareDossier(host: Host, run: TourRun, { nomination }: Progress): Promise<string> {
   if (nomination?.state === "returned") {
-    await correctTourDossier(host, run, nomination.returnReasons);
+    await correctTourDossier(host, run, nomination);
     return `/nominations/${run.nominationId}/submit`;
   }
 

@@ -4,8 +4,14 @@ import type { ReturnReason } from "#schemas/nominations/nomination.ts";
 import { hasPendingUploads, pollUntil, signedInBrowser } from "../demo/browser.ts";
 import { buildNominationInput, readDemoNominees } from "../demo/nominees.ts";
 import { findRefusedUploads } from "../demo/refusals.ts";
-import { type DossierFile, markAsCorrected, readSampleDossier } from "../demo/sample-documents.ts";
-import { draftNomination, type NominationInput, uploadAndWaitForChecks } from "../demo/steps/nominate.ts";
+import { type DossierFile, markCopy, readSampleDossier } from "../demo/sample-documents.ts";
+import {
+  draftNomination,
+  type NominationInput,
+  replaceFile,
+  uploadAndWaitForChecks,
+  waitForFileChecks,
+} from "../demo/steps/nominate.ts";
 import { actors } from "./progress.ts";
 import { tourAward, tourNomineeId, type TourRun } from "./tour-run.ts";
 import { openTourSeason } from "./tour-season.ts";
@@ -55,12 +61,36 @@ export async function completeTourDossier({ url }: Host, { nominationId }: TourR
   if (!hasSamplePaper(page.html)) await uploadAndWaitForChecks(url, nominationId, actors.submit, [readSamplePaper()]);
 }
 
-/** Sends a new copy of each PDF that the reviewer asked about. Other requests stay open. */
-export async function correctTourDossier(host: Host, run: TourRun, reasons: readonly ReturnReason[]): Promise<void> {
-  const { officer, files } = buildTourDossier(run.seasonId);
+type DossierReturn = { readonly since: string; readonly returnReasons: readonly ReturnReason[] };
+
+/**
+ * Sends a new copy of each PDF that the reviewer asked about. Other requests stay open. A vote names no paper, and gets
+ * new minutes. Idempotent.
+ */
+export async function correctTourDossier(
+  { url }: Host,
+  { seasonId, nominationId }: TourRun,
+  { since, returnReasons }: DossierReturn,
+): Promise<void> {
+  const { officer, files } = buildTourDossier(seasonId);
+  const askedSlots = returnReasons.flatMap(({ slot }) => slot ?? []);
+
+  if (askedSlots.length === 0) {
+    const minutes = await copyForReturn(readSamplePaper(), since);
+    await replaceFile(url, nominationId, officer, minutes);
+    await waitForFileChecks(url, nominationId, officer, [minutes]);
+    return;
+  }
+
   const asked = files.filter(
-    ({ slot, mediaType }) => mediaType === "application/pdf" && reasons.some((reason) => reason.slot === slot),
+    ({ slot, mediaType }) => mediaType === "application/pdf" && askedSlots.some((askedSlot) => askedSlot === slot),
   );
-  const copies = await Promise.all(asked.map(markAsCorrected));
-  await uploadAndWaitForChecks(host.url, run.nominationId, officer, copies);
+  const copies = await Promise.all(asked.map((file) => copyForReturn(file, since)));
+  await uploadAndWaitForChecks(url, nominationId, officer, copies);
+}
+
+/** The copy bears the time of the return, so that it differs from the copy for an earlier return. */
+function copyForReturn(file: DossierFile, returnedAt: string): Promise<DossierFile> {
+  const stamp = Date.parse(returnedAt);
+  return markCopy(file, { printed: `DEMO - CORRECTED COPY ${stamp}`, nameSuffix: `đã sửa ${stamp}` });
 }

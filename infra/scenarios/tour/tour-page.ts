@@ -55,13 +55,14 @@ const renderHead = (language: Language, title: string) => markup`<!doctype html>
 export function renderTourPage(props: Props): string {
   const { language, scenes, progress, failure } = props;
   const messages = tourMessages[language];
+  const hasBegun = progress.nomination !== undefined && progress.nomination.state !== "draft";
   const tile = ([title, note]: readonly string[]) =>
     markup`<strong>${title}</strong> <span class="facts">${note}</span>`;
   return markup`${renderHead(language, messages.bar)}
 </head>
 <body>
 <header class="site"><div class="bar">${brand}${renderLanguageSwitch(language, tourPath)}</div></header>
-<main class="${progress.step === "submit" ? "board" : "board tour-begun"}">
+<main class="${hasBegun ? "board tour-begun" : "board"}">
 <div class="ceremony opening">
 <div><p class="over">${messages.caption}</p><h1>${messages.title}</h1><p class="lead">${messages.lead}</p></div>
 ${sampleCertificate}

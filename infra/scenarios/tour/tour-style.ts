@@ -37,8 +37,11 @@ html:has(.tour-preparation), .tour-preparation { display: block; min-block-size:
 .tour-hint p { margin-block-end: var(--step); }
 .tour-hint a { color: var(--gold-light); font-weight: 600; }
 .ballot input:target, .need:target { scroll-margin-block-start: 55vh; }
-/* A ballot opens at the ticked answer, so the bar that explains the tick would be out of sight. */
-.tour-turn:has(.ballot input:target) .tour-bar { position: sticky; z-index: 3; inset-block-start: 0; }
+/* A ballot opens at the ticked answer, so the bar that explains the tick would be out of sight.
+   With large text, it would cover the ballot instead. */
+@media (min-height: 32rem) {
+  .tour-turn:has(.ballot input:target) .tour-bar { position: sticky; z-index: 3; inset-block-start: 0; }
+}
 .tour-bar p { flex: 1 1 0; margin: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .tour-bar :is(a, .plain):hover { color: var(--gold-light); }
 @media (max-width: 59.99rem) {

@@ -66,7 +66,7 @@ const vi = {
     },
   },
   returned: {
-    task: "Hồ sơ được trả lại. Khi ông/bà mở hồ sơ, tệp PDF được yêu cầu sẽ có bản mới; nộp lại để người xét thấy chỗ đã sửa.",
+    task: "Hồ sơ được trả lại. Khi ông/bà mở hồ sơ, chuyến tham quan sẽ thay các tệp PDF được yêu cầu, hoặc thay biên bản nếu không giấy tờ nào được chọn. Hãy nộp lại, hồ sơ sẽ về đúng bước đã trả lại.",
     subject: "Hồ sơ được trả lại để bổ sung",
     summary: "Thư ghi rõ chỗ cần sửa và hạn nộp lại.",
     button: "Sửa và nộp lại",
@@ -190,7 +190,7 @@ const en: typeof vi = {
     },
   },
   returned: {
-    task: "The dossier was returned. When you open it, each PDF that was asked about gets a new copy. Submit again, and the reviewer sees what changed.",
+    task: "The dossier was returned. When you open it, the tour replaces each PDF that was ticked, or the minutes if no paper was. Submit again, and it goes back to the step that returned it.",
     subject: "Your dossier was returned",
     summary: "The email says what to correct, and by when.",
     button: "Correct and resubmit",
@@ -227,7 +227,7 @@ const en: typeof vi = {
     download: "Download the decision (PDF)",
     verify: "Open the verification page",
     certificate: "See it as the cooperative",
-    winnerMail: "Read the winner’s email",
+    winnerMail: "Read the winner’s email, in Vietnamese",
   },
   ended: {
     title: "The nomination ends here",

@@ -12,6 +12,7 @@ import { demoUsers } from "../demo/demo-users.ts";
 import { advanceClockTo } from "../demo/scenario.ts";
 import type { UnfinishedDemo } from "../demo/scenarios.ts";
 import { isWaitingForOffice } from "../demo/steps/sign.ts";
+import { createDoublePressJoiner } from "./double-press.ts";
 import { createOtherVoters } from "./other-voters.ts";
 import { addTourToPage, finishesStep, isSignature, pathOf, readReturnReason } from "./product-pages.ts";
 import { actors, type Progress, readProgress } from "./progress.ts";
@@ -42,6 +43,7 @@ type PlayingDemo = Pick<UnfinishedDemo, "listScenes"> & { readonly played: Promi
  */
 export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
   const otherVoters = createOtherVoters(host);
+  const joinDoublePress = createDoublePressJoiner();
   let signedInAt = 0;
   let playing = demo;
   let lastWork: Promise<unknown> = Promise.resolve(demo?.played).then(() => (playing = undefined));
@@ -180,7 +182,7 @@ export function createTour(host: Host, demo?: PlayingDemo): HostExtension {
         if (!playing) otherVoters.notePost(request, body, reply.status);
         return reply;
       };
-      if (run?.mode === "on") return followRun(request, body, run, answer);
+      if (run?.mode === "on") return joinDoublePress(request, body, () => followRun(request, body, run, answer));
       return addTourToPage(request, await answer(), run, undefined, otherVoters.addOffer);
     },
   };
