@@ -1,9 +1,9 @@
 import { type ArchiveDeps, listArchivedNumbers } from "#functions/decisions/archive/archived-decisions.ts";
-import { formatAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
 import { readSignedPlaces } from "#functions/decisions/document/signed-places.rules.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Decision } from "#schemas/decision.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 
 type RecoveryDeps = ArchiveDeps & Pick<Deps, "decisions" | "registry">;
 

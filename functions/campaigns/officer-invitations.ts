@@ -1,11 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { listProvinceOfficers, type ProvinceOfficer } from "#functions/registry/organisations/province-officers.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { listProvinceOfficers, type ProvinceOfficer } from "./announcements/province-officers.ts";
 import { officerInvitationMail } from "./pledge.mails.ts";
 
 type InvitationDeps = Pick<Deps, "clock" | "publicUrl" | "registry">;

@@ -1,4 +1,4 @@
-import type { Mail, MailFailure, MailRecord } from "#schemas/messaging/mail.ts";
+import type { Mail, MailFailure, MailRecord, MailSummary } from "#schemas/messaging/mail.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Lagging, Page } from "./paging.ts";
 
@@ -59,12 +59,6 @@ export type Mailer = {
 export type UndeliveredMails = ReadonlyMap<
   string,
   readonly Pick<MailRecord, "at" | "failure" | "firstDueAt" | "id" | "name" | "personId" | "state">[]
->;
-
-/** A delivery record without the email's body. */
-export type MailSummary = Pick<
-  MailRecord,
-  "at" | "firstDueAt" | "id" | "kind" | "name" | "personId" | "sentAt" | "state" | "subject"
 >;
 
 /** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */

@@ -1,5 +1,5 @@
+import { listProvinceOfficers } from "#functions/campaigns/announcements/province-officers.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { listProvinceOfficers } from "#functions/registry/organisations/province-officers.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";

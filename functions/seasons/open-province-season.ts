@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { loadSlowAnnouncement } from "#functions/campaigns/announcements/province-officers.ts";
 import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -7,7 +8,6 @@ import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissi
 import type { Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { assertUnchanged } from "#functions/registry/assert-unchanged.ts";
-import { loadSlowAnnouncement } from "#functions/registry/organisations/province-officers.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Language } from "#schemas/primitives.ts";

@@ -1,3 +1,4 @@
+import { SlowAnnouncementNote } from "#functions/campaigns/announcements/slow-announcement.page.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -9,7 +10,6 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import type { SlowAnnouncement } from "#functions/platform/mails/announcements.rules.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { blocMessages } from "#functions/registry/blocs/blocs.messages.ts";
-import { SlowAnnouncementNote } from "#functions/registry/organisations/slow-announcement.page.tsx";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";

@@ -1,4 +1,3 @@
-import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
 import { spellingMessages } from "#functions/decisions/document/spelling.messages.ts";
 import { ConcernNotice } from "#functions/nominations/concerns/concerns.page.tsx";
 import { ResolveDuplicateLink } from "#functions/nominations/concerns/duplicate-link.page.tsx";
@@ -30,6 +29,7 @@ import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { onHoldSince } from "#schemas/rules/blocks.rules.ts";
+import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isFormerUnitName } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { toLocalDate, formatLongDate } from "#schemas/values/dates.ts";

@@ -201,6 +201,12 @@ export const MailRecord = z.object({
 });
 export type MailRecord = z.infer<typeof MailRecord>;
 
+/** A delivery record without the email's body. */
+export type MailSummary = Pick<
+  MailRecord,
+  "at" | "firstDueAt" | "id" | "kind" | "name" | "personId" | "sentAt" | "state" | "subject"
+>;
+
 /** Whether an email was needed, did not arrive and will not be tried again. */
 export const hasMailFailed = ({ state }: Pick<MailRecord, "state">): boolean =>
   state === "bounced" || state === "expired";

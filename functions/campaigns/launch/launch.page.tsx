@@ -5,8 +5,8 @@ import { FormFields, FormField, FormProblems } from "#functions/platform/forms/f
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import type { SlowAnnouncement } from "#functions/platform/mails/announcements.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { SlowAnnouncementNote } from "#functions/registry/organisations/slow-announcement.page.tsx";
 import { routes } from "#schemas/routes/routes.ts";
+import { SlowAnnouncementNote } from "../announcements/slow-announcement.page.tsx";
 import { ChooseCampaign } from "../choose-campaign.page.tsx";
 import { launchMessages } from "./launch.messages.ts";
 import type { launchForm } from "./launch.rules.ts";

@@ -4,7 +4,7 @@ import { defineForm, type Fields, type FormState, withErrors } from "#functions/
 import { AwardeeLinePart, type AwardeeLineChange } from "#schemas/decision.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import { type Id, type Language, Line } from "#schemas/primitives.ts";
-import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
+import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
 
 /** What the amendment form depends on. */

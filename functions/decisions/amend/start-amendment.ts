@@ -4,9 +4,9 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Decision, AwardeeLineChange } from "#schemas/decision.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { type CurrentAwardeeLine, currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
 import { unrevokedAwardees, type AmendmentObstacle, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
-import { type CurrentAwardeeLine, currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { signatureTimeoutSeconds } from "../record/signature-timeout.rules.ts";
 

@@ -1,8 +1,8 @@
 import type { AmendmentSummary, Decision, IssuedDocument, SignedRecord } from "#schemas/decision.ts";
 import type { PrintedAwardee } from "#schemas/documents/document.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { formatAwardeeLines } from "../document/awardee-lines.rules.ts";
 
 /** Builds the record that is embedded in a decision's PDF and signed with it. Returns undefined before approval. */
 export function buildSignedRecord(decision: Decision, printed: readonly PrintedAwardee[]): SignedRecord | undefined {

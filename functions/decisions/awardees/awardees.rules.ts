@@ -6,11 +6,11 @@ import type { Sheet } from "#schemas/documents/workbook.ts";
 import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Id, Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
-import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { awardeeMessages } from "./awardees.messages.ts";
 

@@ -13,6 +13,7 @@ import type { PrintedAwardee } from "#schemas/documents/document.ts";
 import type { DecisionNumber, Id } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import {
   decisionCode,
   formatDecisionNumber,
@@ -20,7 +21,6 @@ import {
   padDecisionNumber,
 } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { signatureBlock } from "../sign/signer.rules.ts";
-import { currentAwardeeLines } from "./awardee-lines.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
 
 type CertificateFacts = {

@@ -8,12 +8,12 @@ import type { Article, DecisionDocument, PrintedAwardee, DocumentMode } from "#s
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, SeasonKind } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { decisionCode, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
 import { buildSignedRecord } from "../archive/signed-record.rules.ts";
 import { signatureBlock, type Signer } from "../sign/signer.rules.ts";
 import { buildAmendmentText } from "./amending-paper.rules.ts";
-import { formatAwardeeLines } from "./awardee-lines.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
 
 export type DecisionFacts = {

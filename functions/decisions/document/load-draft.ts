@@ -5,11 +5,15 @@ import type { Awardee, Decision } from "#schemas/decision.ts";
 import { buildLegalRegister, listUnconfirmedTexts } from "#schemas/law/legal-register.rules.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import {
+  type CurrentAwardeeLine,
+  currentAwardeeLines,
+  withLocalities,
+} from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { withUnitNames } from "#schemas/rules/decisions/unit-names.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { type CurrentAwardeeLine, currentAwardeeLines, withLocalities } from "./awardee-lines.rules.ts";
 import { hasNamesake } from "./has-namesake.ts";
 import { withoutRewording } from "./reworded-line.rules.ts";
-import { withUnitNames } from "./unit-names.rules.ts";
 
 type DraftDeps = Pick<Deps, "clock" | "registry">;
 

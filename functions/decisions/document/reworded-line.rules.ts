@@ -1,8 +1,8 @@
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { PrintedAwardee } from "#schemas/documents/document.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { formatAwardeeLines } from "./awardee-lines.rules.ts";
-import { wordInDecision } from "./unit-names.rules.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { wordInDecision } from "#schemas/rules/decisions/unit-names.rules.ts";
 
 /** Formats the line that a decision would print for this entry. */
 export function previewLine(decision: Decision, entry: Awardee, units: readonly Organisation[]): PrintedAwardee {

@@ -1,7 +1,7 @@
 import type { Decision, IssuedDocument } from "#schemas/decision.ts";
 import type { PrintedAwardee } from "#schemas/documents/document.ts";
 import type { SeasonKind } from "#schemas/registry/registry.ts";
-import { formatAwardeeLines } from "./awardee-lines.rules.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { decisionWording } from "./wording.rules.ts";
 
 /**

@@ -4,9 +4,9 @@ import { defineForm, type Fields } from "#functions/platform/forms/form.rules.ts
 import { type Awardee, AwardeeLinePart, type Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import { type Instant, type Language, Line } from "#schemas/primitives.ts";
+import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { isDamagedName } from "#schemas/values/damaged-text.ts";
 import { findUnprintable, findUnprintableTexts, type UnprintableText } from "#schemas/values/printable.ts";
-import type { CurrentAwardeeLine } from "./awardee-lines.rules.ts";
 import { spellingMessages } from "./spelling.messages.ts";
 
 /**

@@ -5,10 +5,10 @@ import type { Decision, IssuedDocument } from "#schemas/decision.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { withSignedNames } from "#schemas/rules/decisions/unit-names.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type ArchiveDeps, listArchivedNumbers, readSignedFile } from "../archive/archived-decisions.ts";
 import { findSignedMismatches } from "../archive/signed-record.rules.ts";
-import { withSignedNames } from "../document/unit-names.rules.ts";
 import { startSigningStep } from "../external/signing.rules.ts";
 import { listRepeatedDecisions } from "../restored/lost-decisions.ts";
 

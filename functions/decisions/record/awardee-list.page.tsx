@@ -6,10 +6,10 @@ import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
 import { rewordMessages } from "../amend/reword-line.messages.ts";
-import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 

@@ -2,7 +2,7 @@ import { UnprintableNotice } from "#functions/platform/components/forms/unprinta
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { CurrentAwardeeLine } from "../document/awardee-lines.rules.ts";
+import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { findSigningObstacles, listUnprintableParts } from "../document/spelling.rules.ts";
 

@@ -8,10 +8,10 @@ import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts
 import { pagePathname, type PageContext } from "#functions/platform/pure/page-context.ts";
 import { publishedResults } from "#functions/votes/results/secrecy.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
+import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
-import { currentAwardeeLines } from "../document/awardee-lines.rules.ts";
 import { signMessages } from "./sign.messages.ts";
 
 type Props = {

@@ -1,7 +1,7 @@
-import { formatAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
-import { wordAwardee } from "#functions/decisions/document/unit-names.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { wordAwardee } from "#schemas/rules/decisions/unit-names.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";

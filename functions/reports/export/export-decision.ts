@@ -1,5 +1,4 @@
 import { loadSignedCopies } from "#functions/decisions/archive/signed-copies.ts";
-import { currentAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
 import {
   decisionCaption,
   decisionLabel,
@@ -11,6 +10,7 @@ import type { ExportEntry } from "#schemas/documents/export.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
+import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber, toNumberKey, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";

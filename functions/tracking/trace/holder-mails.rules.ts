@@ -1,7 +1,6 @@
 import { getDueTime, isDelayed } from "#functions/platform/mails/unreached.rules.ts";
-import type { MailSummary } from "#functions/ports/mail.ts";
 import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
-import type { MailKind } from "#schemas/messaging/mail.ts";
+import type { MailKind, MailSummary } from "#schemas/messaging/mail.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";

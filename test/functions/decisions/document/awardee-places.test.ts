@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatAwardeeLines } from "#functions/decisions/document/awardee-lines.rules.ts";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { findAbolishedPlaces } from "#schemas/values/province-name.ts";
 
 it.each([

@@ -1,14 +1,9 @@
-import type { Awardee, Decision, SignedRecord } from "#schemas/decision.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
-import {
-  isFormerUnitName,
-  nameNominee,
-  namesUnit,
-  replaceFormerNames,
-} from "#schemas/rules/registry/nominee-name.rules.ts";
-import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
-import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
-import { isPrintable } from "#schemas/values/printable.ts";
+import type { Awardee, Decision, SignedRecord } from "../../decision.ts";
+import type { Organisation } from "../../registry/registry.ts";
+import { isPrintable } from "../../values/printable.ts";
+import { isFormerUnitName, nameNominee, namesUnit, replaceFormerNames } from "../registry/nominee-name.rules.ts";
+import { wordMerit } from "../wording/merit-wording.rules.ts";
+import { type WordedUnit, wordNominee } from "../wording/nominee-wording.rules.ts";
 
 type Unit = Pick<Organisation, "id"> & WordedUnit;
 

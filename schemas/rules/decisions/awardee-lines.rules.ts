@@ -1,16 +1,16 @@
-import type { AmendmentSummary, Awardee, Decision } from "#schemas/decision.ts";
-import type { PrintedAwardee } from "#schemas/documents/document.ts";
-import type { Id, LocalDate } from "#schemas/primitives.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
-import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
-import { findCurrentAlliance } from "#schemas/rules/registry/successors.rules.ts";
+import type { AmendmentSummary, Awardee, Decision } from "../../decision.ts";
+import type { PrintedAwardee } from "../../documents/document.ts";
+import type { Id, LocalDate } from "../../primitives.ts";
+import type { Organisation } from "../../registry/registry.ts";
 import {
   completeAddress,
   formatLegacyLocality,
   formatLocality,
   namesLocality,
   stripCityPrefix,
-} from "#schemas/values/province-name.ts";
+} from "../../values/province-name.ts";
+import { asOf } from "../registry/former-facts.rules.ts";
+import { findCurrentAlliance } from "../registry/successors.rules.ts";
 
 /** An awardee's line with all amendments applied, and the id of the decision that revoked the award, if any. */
 export type CurrentAwardeeLine = {
