@@ -14,12 +14,12 @@ export function findRewordingRefusal(
   reworded: string,
   unitName: string,
 ): RewordingRefusal | undefined {
-  const [before, after, unit] = [splitWords(submitted), splitWords(reworded), listUnitWords(unitName)];
+  const [before, after, unit] = [splitPost(submitted), splitPost(reworded), listUnitWords(unitName)];
   if (!canDerive(before, after, unit, new Set())) return "newWord";
   return canDerive(before, after, unit, listRankIndexes(before)) ? undefined : "rank";
 }
 
-type Word = {
+type PostWord = {
   /** In lower case, with its accents. */
   readonly text: string;
   /** Without accents. */
@@ -31,7 +31,7 @@ type Word = {
 /** A question mark is a letter that a wrong encoding damaged. */
 const wordPattern = /(?<gap>[^\p{L}\p{M}\p{N}?]*)(?<written>[\p{L}\p{M}\p{N}?]+)/gu;
 
-function splitWords(post: string): Word[] {
+function splitPost(post: string): PostWord[] {
   const matches = [...post.replaceAll("&", " và ").matchAll(wordPattern)].map(({ groups }) => ({ ...groups }));
   return matches.map(({ gap = "", written = "" }, index) => {
     const previous = normaliseForSearch(matches[index - 1]?.["written"] ?? "");
@@ -52,13 +52,13 @@ function isInitials(written: string): boolean {
 
 /** A cooperative's name has both ways to write its kind. */
 const listUnitWords = (name: string): string[] =>
-  splitWords(name.replaceAll(/hợp tác xã|\bhtx\b/giu, "HTX hợp tác xã")).map(({ letters }) => letters);
+  splitPost(name.replaceAll(/hợp tác xã|\bhtx\b/giu, "HTX hợp tác xã")).map(({ letters }) => letters);
 
 /** At the start of a clause these say deputy, former, acting, assistant or secretary, in words or by an initial. */
 const qualifiers = new Set(["pho", "nguyen", "cuu", "quyen", "tro", "thu", "p", "q"]);
 
 /** Lists the words without which the person would hold a higher post, each with the word that it qualifies. */
-function listRankIndexes(words: readonly Word[]): Set<number> {
+function listRankIndexes(words: readonly PostWord[]): Set<number> {
   const indexes = new Set<number>();
   for (const [index, word] of words.entries()) {
     const qualifiesNext = (word.opensClause || indexes.has(index)) && isQualifier(word, words[index + 1]);
@@ -71,7 +71,7 @@ function listRankIndexes(words: readonly Word[]): Set<number> {
 }
 
 /** "Thư ký Giám đốc" is no director, but "Thủ quỹ" qualifies nothing. */
-const isQualifier = ({ letters }: Word, next: Word | undefined): boolean =>
+const isQualifier = ({ letters }: PostWord, next: PostWord | undefined): boolean =>
   qualifiers.has(letters) && (letters !== "thu" || /^k[iy]$/u.test(next?.letters ?? ""));
 
 /** Words that raise or lower a post. Neither a unit's name nor a changed letter may bring one in. */
@@ -81,8 +81,8 @@ const maxTypos = 2;
 
 /** Whether `after` can be made from `before` without removing the words at `keptIndexes`. */
 function canDerive(
-  before: readonly Word[],
-  after: readonly Word[],
+  before: readonly PostWord[],
+  after: readonly PostWord[],
   unit: readonly string[],
   keptIndexes: ReadonlySet<number>,
 ): boolean {
@@ -111,7 +111,7 @@ function canDerive(
 /** How many of the next words stand for one submitted word. */
 type Reading = { readonly length: number; readonly isTypo: boolean };
 
-function listReadings(word: Word, next: readonly Word[], statesRank: boolean): Reading[] {
+function listReadings(word: PostWord, next: readonly PostWord[], statesRank: boolean): Reading[] {
   const [first, second] = next;
   if (!first) return [];
 
@@ -124,21 +124,21 @@ function listReadings(word: Word, next: readonly Word[], statesRank: boolean): R
 }
 
 /** Initials may be spelled out in part, as "HTXNN" is in "HTX nông nghiệp". */
-function listSpelledOutLengths({ isInitials: hasInitials, letters }: Word, next: readonly Word[]): number[] {
+function listSpelledOutLengths({ isInitials: hasInitials, letters }: PostWord, next: readonly PostWord[]): number[] {
   if (!hasInitials) return [];
   const initials = next.slice(0, letters.length).map((one) => (one.isInitials ? one.letters : one.letters.charAt(0)));
   return initials.flatMap((_, index) => (initials.slice(0, index + 1).join("") === letters ? index + 1 : []));
 }
 
 /** Two letters turn most syllables into others, and one letter turns "GĐ" into "TGĐ". A number is never a typo. */
-function isMistyped(typed: Word, corrected: Word): boolean {
+function isMistyped(typed: PostWord, corrected: PostWord): boolean {
   if (typed.isInitials || corrected.isInitials || /\d/u.test(typed.letters + corrected.letters)) return false;
   if (!isVietnameseSyllable(typed.text)) return isWithinEdits(typed.letters, corrected.letters, 2);
   return !rankWords.has(corrected.letters) && isWithinEdits(typed.letters, corrected.letters, 1);
 }
 
 /** The unit's words follow a post in their own order, so that the 2 of "HTX Phước Lâm 2" cannot number a team. */
-function continuesUnitName(words: readonly Word[], index: number, unit: readonly string[]): boolean {
+function continuesUnitName(words: readonly PostWord[], index: number, unit: readonly string[]): boolean {
   const [previous, word] = [words[index - 1], words[index]];
   if (!previous || !word) return false;
 
