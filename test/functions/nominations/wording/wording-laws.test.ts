@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseForMatch } from "#schemas/values/normalise-text.ts";
 import { aPerson, aTeam, units } from "./sample-units.ts";
 
@@ -38,7 +39,24 @@ const removable = [
   "TP. Pleiku",
 ];
 
-const aUnit = fc.constantFrom(...Object.values(units));
+/** A registered name may end in a place or a short name, which look like what the rules remove. */
+const aNameEnding = fc
+  .tuple(
+    fc.constantFrom("Gia Lai", "tỉnh Gia Lai", "xã Ia Băng", "TP. Pleiku", "HTX Tân Lập", "Số 1"),
+    fc.constantFrom(" #", " - #", "–#", ", #", " (#)"),
+  )
+  .map(([ending, shape]) => shape.replace("#", ending));
+const aGeneratedUnit = fc
+  .tuple(
+    fc.constantFrom(...Object.values(units)),
+    fc.constantFrom(0, 2),
+    fc.array(aNameEnding, { minLength: 1, maxLength: 2 }),
+  )
+  .map(([unit, replacedWords, endings]) => {
+    const words = unit.name.split(" ");
+    return { ...unit, name: words.slice(0, words.length - replacedWords).join(" ") + endings.join("") };
+  });
+const aUnit = fc.oneof(fc.constantFrom(...Object.values(units)), aGeneratedUnit);
 const aSpelling = fc.constantFrom<(text: string) => string>(
   (text) => text,
   (text) => text.normalize("NFD"),
@@ -67,6 +85,34 @@ it("removes nothing from a post but a unit's name or an address", async () => {
   await fc.assert(
     fc.property(aText, aUnit, ({ typed, keptWords }, unit) => {
       expect(listLost(keptWords, wordNominee(aPerson(typed), unit).position ?? "")).toEqual([]);
+    }),
+    options,
+  );
+});
+
+it("keeps a unit's whole name at the end of a post", async () => {
+  await fc.assert(
+    fc.property(fc.constantFrom(...kept), aUnit, (post, unit) => {
+      const position = `${upperFirst(post)} ${unit.name}`;
+
+      expect(wordNominee(aPerson(position), unit)).toMatchObject({ position, workplace: undefined });
+    }),
+    options,
+  );
+});
+
+it("completes a begun name that the post cannot do without", async () => {
+  const kinds: Record<string, string> = {
+    cooperative: "HTX",
+    "credit-fund": "QTDND",
+    "cooperative-union": "LHHTX",
+    "provincial-alliance": "Liên minh HTX",
+  };
+  await fc.assert(
+    fc.property(aUnit, (unit) => {
+      const { position } = wordNominee(aPerson(`Kế toán của ${kinds[unit.kind]}`), unit);
+
+      expect(position).toBe(`Kế toán của ${unit.name}`);
     }),
     options,
   );

@@ -106,6 +106,23 @@ describe("a post", () => {
   });
 
   it.each([
+    ["HTX Cà phê Tân Lập - Gia Lai", "Kế toán của HTX", "Kế toán của HTX Cà phê Tân Lập - Gia Lai"],
+    ["HTX Tân Lập, Gia Lai", "Kế toán HTX Tân Lập, Gia Lai, xã Tân Lập", "Kế toán HTX Tân Lập, Gia Lai"],
+    ["HTX Tân Lập (Gia Lai)", "Giám đốc HTX (HTX Tân Lập (Gia Lai))", "Giám đốc, HTX Tân Lập (Gia Lai)"],
+  ])("keeps the ending of the name %s: %s", (name, post, position) => {
+    expect(wordNominee(aPerson(post), { ...units.plain, name })).toMatchObject({ position, workplace: undefined });
+  });
+
+  it("completes an alliance's name that ends like an address, where its officer would pass for an outsider", () => {
+    const name = "Liên minh HTX - tỉnh Gia Lai";
+    const { position } = wordNominee(aPerson("Đại biểu HĐND tỉnh Gia Lai, Chủ tịch LMHTX"), {
+      ...units.alliance,
+      name,
+    });
+    expect(position).toBe(`Đại biểu HĐND tỉnh Gia Lai, Chủ tịch ${name}`);
+  });
+
+  it.each([
     ", xã Ia Băng, tỉnh Gia Lai.",
     " xã Ia Băng huyện Chư Prông tỉnh Gia Lai",
     " - Ia Băng - Gia Lai",
