@@ -31,6 +31,7 @@ const provinceStarts: Readonly<Record<string, string>> = {
   fc4c9f14: "2022-11-10T03:00:00.000Z",
   "5f708902": "2022-11-10T03:00:00.000Z",
   "39da517b": "2022-11-10T03:00:00.000Z",
+  "5c670c59": "2022-11-10T03:00:00.000Z",
 };
 
 /** Follows a redirect where the release showed the page at once, as its client would. */

@@ -38,6 +38,7 @@ const oneStepReleases = [
   "fc4c9f14",
   "5f708902",
   "39da517b",
+  "5c670c59",
 ];
 const oneDeployment = { obstacles: [] };
 

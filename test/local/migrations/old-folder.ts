@@ -31,6 +31,7 @@ const archivedAt = {
   "format-14-open-vote": "2022-10-10T03:41:58Z",
   "format-15-open-vote": "2022-10-18T02:41:29Z",
   "format-16-open-vote": "2022-10-18T02:36:24Z",
+  "format-17-open-vote": "2022-10-10T02:41:08Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

@@ -315,6 +315,7 @@ const samples: readonly Sample[] = [
   { ...plain, name: "format-14-open-vote", seats: 36 },
   { ...plain, name: "format-15-open-vote", seats: 36 },
   { ...plain, name: "format-16-open-vote", seats: 36 },
+  { ...plain, name: "format-17-open-vote", seats: 36 },
 ];
 
 /** Earlier releases named only a seat's first holder, and the chairman at every step of a decision. */

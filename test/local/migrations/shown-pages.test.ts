@@ -11,6 +11,7 @@ afterAll(closeBrowsers);
 it.each([
   { name: "format-15-open-vote", what: "the entered deadlines", pageCount: 4 },
   { name: "format-16-open-vote", what: "the council's day and a missed deadline", pageCount: 3 },
+  { name: "format-17-open-vote", what: "a tidied name and a reworded post", pageCount: 4 },
 ] as const)("$name shows $what as its release did", async ({ name, pageCount }) => {
   await using folder = await unpackOldFolder(name);
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
