@@ -4,11 +4,14 @@ import { nameOffice } from "#functions/platform/pure/own-office.ts";
 import type { PageContext, Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadSessionCluster } from "#functions/votes/session/find-session.ts";
+import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { compareLatestFirst } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { HomeView } from "./home.page.tsx";
 import { selectNewAwards } from "./new-awards.rules.ts";
 import { resendOutcomes } from "./resend-outcome.rules.ts";
@@ -32,17 +35,16 @@ export async function loadHome(
   query: URLSearchParams,
 ): Promise<HomeView> {
   const now = deps.clock.now();
-  const [{ rows, areRowsCut, sent, owned, organisations }, signed, sessions] = await Promise.all([
+  const [{ rows, areRowsCut, sent, owned, organisations }, signed, opened] = await Promise.all([
     loadTasks(deps, viewer),
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : { items: [], isCut: false },
-    findViewerSeat(viewer, ["cluster-voter"]) ? deps.sessions.listUnfinished("national") : [],
+    findViewerSeat(viewer, ["cluster-voter"]) ? loadOpenedSessions(deps, viewer) : [],
   ]);
 
   const awards = selectNewAwards(owned.items, now);
   const others = sent.filter((one) => !awards.some(({ id }) => id === one.id) && !isProvinceAward(one, viewer));
   const shown = selectSentDossiers(others);
   const turns = await loadTurns(deps, shown);
-  const opened = sessions.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
 
   return {
     viewer,
@@ -66,6 +68,18 @@ export async function loadHome(
     now,
     said: resendOutcomes.find((outcome) => outcome === query.get("said")),
   };
+}
+
+/** Loads the running votes that the viewer opened, and that her present seats still let her see. */
+async function loadOpenedSessions(deps: WorkDeps, viewer: Viewer): Promise<SessionSummary[]> {
+  const running = await deps.sessions.listUnfinished("national");
+  const opened = running.filter(({ openedBy, state }) => openedBy === viewer.person.id && state !== "cancelled");
+
+  const found = await Promise.all(opened.map((session) => loadSessionCluster(deps, session)));
+  return opened.filter((session, index) => {
+    const cluster = found[index];
+    return maySeeSession(viewer, session, cluster ? [cluster] : []);
+  });
 }
 
 async function loadRecentDecisions({ registry, decisions }: WorkDeps): Promise<{ items: Decision[]; isCut: boolean }> {

@@ -76,7 +76,7 @@ async function loadSessionWithSeason(
 /** Loads a session's cluster or bloc as it is today. Undefined for the council. */
 export async function loadSessionCluster(
   { registry }: Pick<Deps, "registry">,
-  { seasonId, clusterId }: Session,
+  { seasonId, clusterId }: Pick<Session, "clusterId" | "seasonId">,
 ): Promise<Cluster | undefined> {
   if (clusterId === undefined) return undefined;
   const season = await registry.findSeason(seasonId);

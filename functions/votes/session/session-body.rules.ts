@@ -55,16 +55,16 @@ export function nextSessionPath({ seasonId, body, clusterId }: SessionSummary): 
 
 /**
  * Whether the viewer may see a session: the desk and those who belong to its body may. A national one is also open to
- * the chairman and to its opener.
+ * the chairman.
  */
 export function maySeeSession(
   viewer: Viewer,
-  session: Pick<SessionSummary, "allianceId" | "body" | "clusterId" | "openedBy">,
+  session: Pick<SessionSummary, "allianceId" | "body" | "clusterId">,
   clusters: readonly Cluster[],
 ): boolean {
   if (findDeskSeat(viewer)) return true;
   const isNational = session.allianceId === undefined;
-  if (isNational && (findViewerSeat(viewer, ["chairman"]) || session.openedBy === viewer.person.id)) return true;
+  if (isNational && findViewerSeat(viewer, ["chairman"])) return true;
   if (session.body === "council") {
     return findViewerSeat(viewer, ["council-member", "council-chair"]) !== undefined;
   }
