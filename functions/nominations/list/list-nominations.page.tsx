@@ -10,6 +10,7 @@ import { formatDeadline } from "#functions/platform/messages/deadline.messages.t
 import { isMissed } from "#functions/platform/pure/page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
@@ -17,7 +18,7 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { formatDateTime } from "#schemas/values/dates.ts";
+import { formatDateTime, isInForce } from "#schemas/values/dates.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
 import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
 import { RouteDots } from "../dossier/view/route-dots.page.tsx";
@@ -48,6 +49,7 @@ type Props = {
   readonly organisations: readonly Organisation[];
   /** Organisations for which the viewer is an officer. */
   readonly ownOrganisations: readonly Organisation[];
+  readonly today: LocalDate;
   readonly nextCursor: string | undefined;
   readonly isToDoCut?: boolean;
   readonly isLaterPage: boolean;
@@ -74,7 +76,7 @@ export function ListNominationsPage(props: Props) {
             isPrimary: mine.toDo.length === 0,
           },
           waiting && { href: routes.submissions(), text: submissionFactMessages[language].open },
-          props.ownOrganisations.some(mayHaveBloc) && {
+          props.ownOrganisations.some((unit) => mayHaveBloc(unit, props.today)) && {
             href: routes.blocs(),
             text: messages.bloc,
           },
@@ -251,6 +253,6 @@ function describeState(nomination: Nomination, props: Props): Pick<TaskListItem,
 const isDraftOfHeldAward = (nomination: Nomination, { mine }: Props): boolean =>
   displayedState(nomination) === "draft" && mine?.ended.includes(nomination) === true;
 
-/** An applicant is in no bloc, and keeps its former province after a merger. */
-const mayHaveBloc = (unit: Organisation): boolean =>
-  unit.kind !== "unit" && unit.kind !== "national-alliance" && isListedOrganisation(unit);
+/** An applicant or an ended unit is in no bloc, and keeps its former province after a merger. */
+const mayHaveBloc = (unit: Organisation, today: LocalDate): boolean =>
+  unit.kind !== "unit" && unit.kind !== "national-alliance" && isListedOrganisation(unit) && isInForce(unit, today);

@@ -6,6 +6,7 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { isAwardHeld } from "../eligibility/is-award-held.ts";
 import { withListSubmitAttempts } from "../submit/list-submit-attempts.ts";
 import { loadTurns } from "../turn/load-turns.ts";
@@ -92,6 +93,7 @@ async function showSections(deps: ListDeps, request: SignedInRequest): Promise<R
     registrations,
     organisations,
     ownOrganisations: organisations.filter(({ id }) => ownIds.includes(id)),
+    today: toLocalDate(deps.clock.now()),
     nextCursor: mine?.next,
     isLaterPage: cursor !== undefined,
   });

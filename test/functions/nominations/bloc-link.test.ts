@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -21,6 +22,19 @@ it("offers the page of blocs to a listed cooperative, and not to one that has on
     const hoa = signedInAs("hoa");
     const applicant = { ...hoa, seats: [{ ...hoa.seats[0]!, organisationId: "applicant" }] };
     const { links } = parsePage(await listNominations(deps, aSignedInRequest(applicant)));
+    expect(links.map(({ href }) => href)).not.toContain("/blocs");
+  } finally {
+    await deps.close();
+  }
+});
+
+it("offers no page of blocs to a cooperative that has ended", async () => {
+  const deps = await deskFixture();
+  try {
+    const unit = (await deps.registry.findOrganisation("htx-po-ko"))!;
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...unit, until: "2022-06-30" }] }));
+
+    const { links } = parsePage(await listNominations(deps, aSignedInRequest(signedInAs("hoa"))));
     expect(links.map(({ href }) => href)).not.toContain("/blocs");
   } finally {
     await deps.close();
