@@ -14,7 +14,7 @@ import { checkbox, checkboxes, choice, consent, oneOf } from "./choice-fields.ru
 import type { FieldDefinition, FieldResult, FieldTexts } from "./field-types.rules.ts";
 import { ifAbsent, ifEmpty, onlyIf, optional, refine, when } from "./field-wrappers.rules.ts";
 import { formMessages } from "./form.messages.ts";
-import { formatPhone, readDate, readEmail, type Reading, readPhone } from "./typed-values.rules.ts";
+import { formatPhone, hasPhoneExtension, readDate, readEmail, type Reading, readPhone } from "./typed-values.rules.ts";
 
 type TextOptions = FieldTexts & {
   readonly minChars?: number;
@@ -162,9 +162,9 @@ const phone = (options: ContactOptions): FieldDefinition<string> => ({
   control: { ...options, kind: "text", inputmode: "tel", width: "medium" },
   read: readText(options, toLine, (text, language) => {
     const reading = readPhone(text);
-    return reading.kind === "value"
-      ? { value: reading.value, understood: formatPhone(reading.value) }
-      : explainReading(reading, text, language, options.error ?? formMessages[language].phone);
+    if (reading.kind === "value") return { value: reading.value, understood: formatPhone(reading.value) };
+    if (hasPhoneExtension(text)) return { error: formMessages[language].phoneExtension };
+    return explainReading(reading, text, language, options.error ?? formMessages[language].phone);
   }),
 });
 

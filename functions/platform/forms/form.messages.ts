@@ -23,6 +23,7 @@ export const formMessages = defineMessages({
     time: (label: string) => `Ghi “${label}” là một giờ trong ngày, ví dụ: 17:00`,
     email: "Ghi một địa chỉ thư, không có dấu tiếng Việt, ví dụ: hoa@htx.vn",
     phone: "Ghi một số điện thoại, kèm mã vùng nếu là máy bàn, ví dụ: 0912 345 678",
+    phoneExtension: "Bỏ số máy lẻ, chỉ ghi số điện thoại",
     didYouMean: (text: string, readings: readonly string[]) =>
       `“${text}” chưa rõ. Có phải ${readings.map((one) => `“${one}”`).join(" hay ")}? Xin ghi lại cho đúng`,
     conflictTitle: "Phần này vừa được sửa ở nơi khác",
@@ -70,6 +71,7 @@ export const formMessages = defineMessages({
     time: (label) => `Enter “${label}” as a time of day, for example: 17:00`,
     email: "Enter one email address, without accents, for example: hoa@htx.vn",
     phone: "Enter one phone number, with the area code of a landline, for example: 0912 345 678",
+    phoneExtension: "Leave out the extension, and enter only the phone number",
     didYouMean: (text, readings) =>
       `“${text}” is unclear. Did you mean ${readings.map((one) => `“${one}”`).join(" or ")}? Please enter it that way`,
     conflictTitle: "This part has just been changed elsewhere",

@@ -101,5 +101,15 @@ export function readPhone(text: string): Reading {
   return suggest(input.split(/[,;/]| - | hoặc | or /u).map(toPhone));
 }
 
+/** "(máy lẻ 102)", "ext. 102" or "(102)" at the end of a text. */
+const phoneExtension =
+  /\(?(?:(?:số )?(?:m[aá]y l[eẻ]|n[oộ]i b[oộ]|nh[aá]nh|lẻ)|ml|ext(?:ension)?|[x#(])[:. ]*\d{1,5}\)?$/u;
+
+/** Whether a text is a phone number followed by an extension. */
+export function hasPhoneExtension(text: string): boolean {
+  const input = normalise(text);
+  return phoneExtension.test(input) && readPhone(input.replace(phoneExtension, "")).kind !== "invalid";
+}
+
 /** Groups a Vietnamese phone number for display: `0912 345 678`. */
 export const formatPhone = (phone: string): string => phone.replace(/^(0\d{3})(\d{3})(\d{3,4})$/u, "$1 $2 $3");
