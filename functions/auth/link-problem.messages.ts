@@ -40,6 +40,10 @@ export const linkProblemMessages = defineMessages({
         title: "Hồ sơ đã có bản mới",
         next: "Đường dẫn này gắn với bản cũ. Hãy mở thư mới nhất để xem và trả lời theo bản mới.",
       },
+      "mailbox-passed": {
+        title: "Hộp thư này đã được để lại cho người kế nhiệm",
+        next: "Đường dẫn gửi cho người tiền nhiệm không còn dùng được. Người kế nhiệm xin mở thư gửi đúng tên mình, hoặc đăng nhập.",
+      },
       "role-passed": {
         title: "Ông/bà không còn giữ vai trò này",
         next: "Vai trò đã kết thúc hoặc đã chuyển cho người khác. Ông/bà không cần làm gì thêm.",
@@ -103,6 +107,10 @@ export const linkProblemMessages = defineMessages({
       "new-version": {
         title: "The dossier has a new version",
         next: "This link belongs to the old version. Open the latest email to appraise the new one.",
+      },
+      "mailbox-passed": {
+        title: "This mailbox was left to a successor",
+        next: "Links sent to the predecessor no longer work. The successor can open an email in their own name, or sign in.",
       },
       "role-passed": {
         title: "You no longer hold this role",

@@ -5,13 +5,14 @@ import { holdsSeat } from "#functions/who-may-act/holds-seat.ts";
 import type { Link, LinkPurpose, LinkVoidReason } from "#schemas/auth/link.ts";
 import { isEndedByAddressChange } from "#schemas/rules/registry/address.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { buildLinkReplacedMail } from "./link-replaced.mails.ts";
 
 /**
  * Why a previously valid emailed link no longer works. `own-matter` means that the recipient has a conflict of
  * interest.
  */
-export type DeadLinkReason = LinkVoidReason | "expired" | "merged" | "not-approver" | "own-matter";
+export type DeadLinkReason = LinkVoidReason | "expired" | "mailbox-passed" | "merged" | "not-approver" | "own-matter";
 
 /** The result of `resolveLink`: a usable link, or an invalid one with the reason. */
 export type ResolvedLink =
@@ -31,8 +32,9 @@ export async function resolveLink(deps: LinkDeps, token: string, purpose: LinkPu
   if (link?.purpose !== purpose) throw new NotFound(`No link with purpose ${purpose} matches the token`);
 
   const holderProblem = await checkHolder(registry, clock, link);
-  // This reason comes first, because a link that was only replaced still shows its recipient's answers.
-  if (holderProblem === "address-changed") return { outcome: "dead", why: holderProblem, link };
+  // These reasons come first, because a link that was only replaced still shows its recipient's answers.
+  if (holderProblem === "address-changed" || holderProblem === "mailbox-passed")
+    return { outcome: "dead", why: holderProblem, link };
 
   const why =
     link.void ??
@@ -54,6 +56,7 @@ async function checkHolder(registry: Deps["registry"], clock: Clock, link: Link)
     holdsSeat({ registry }, deputyFor ?? personId, { role, organisationId }, toLocalDate(clock.now())),
     registry.findPerson(personId),
   ]);
+  if (recipient && isVacatedAddress(recipient.email)) return "mailbox-passed";
   if (!isSeated) return explainLostSeat(registry, clock, { personId, role, organisationId });
   // A deputy may have no account.
   if (!recipient) return deputyFor === undefined ? "role-passed" : undefined;

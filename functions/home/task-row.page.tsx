@@ -14,6 +14,7 @@ import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { councilDayPath } from "#schemas/routes/season-path.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { taskMessages } from "./home.messages.ts";
 
@@ -48,11 +49,13 @@ export function TaskListItem(props: Props) {
             <a href={councilDayPath(task.nomination.seasonId)}>{councilDayMessages[language].enter}</a>
           </p>
         )}
-        {task.contacts?.map(({ name, phone, email }) => (
-          <p>
-            {name}: {phone === undefined ? <a href={`mailto:${email}`}>{email}</a> : <PhoneLink phone={phone} />}
-          </p>
-        ))}
+        {task.contacts
+          ?.filter(({ phone, email }) => phone !== undefined || !isPlaceholderAddress(email))
+          .map(({ name, phone, email }) => (
+            <p>
+              {name}: {phone === undefined ? <a href={`mailto:${email}`}>{email}</a> : <PhoneLink phone={phone} />}
+            </p>
+          ))}
       </div>
       <div>
         <Deadline task={task} now={now} />

@@ -7,8 +7,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import type { Organisation, PastAward, Person, PersonRole } from "#schemas/registry/registry.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
-import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
-import { isCurrentOrFuture } from "#schemas/values/dates.ts";
+import { listLiveTerms } from "#schemas/rules/registry/join-status.rules.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
 
 /** The stored records about one person. Some also hold other people's data. */
@@ -41,18 +40,10 @@ export type Obstacle = "erased" | "nothing" | "seat" | "work";
 export const listJoinRequests = ({ organisations, person }: DataSubject): Organisation[] =>
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
 
-/** An applicant stays the officer of a refused or duplicate request, but that seat has no work. */
-const holdsSeat = ({ terms, organisations }: Pick<DataSubject, "organisations" | "terms">, today: LocalDate): boolean =>
-  terms.some((term) => {
-    const unit = organisations.find(({ id }) => id === term.organisationId);
-    if (unit?.joining?.answer?.settled && !isListedOrganisation(unit)) return false;
-    return isCurrentOrFuture(term, today);
-  });
-
 export function findStoredObstacle(subject: DataSubject, today: LocalDate): Obstacle | undefined {
   const { email, person, objections } = subject;
   if (email === undefined || (!person && objections.length === 0)) return "nothing";
   if (isErasedAddress(email)) return "erased";
-  if (holdsSeat(subject, today)) return "seat";
+  if (listLiveTerms(subject.terms, subject.organisations, today).length > 0) return "seat";
   return objections.some(({ answeredAt }) => answeredAt === undefined) ? "work" : undefined;
 }

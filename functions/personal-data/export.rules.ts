@@ -5,7 +5,7 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierTexts, EveryText, TextField } from "#schemas/nominations/dossier-texts.ts";
 import { Instant, type Language, LocalDate } from "#schemas/primitives.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
-import { isErasedAddress } from "#schemas/values/erased.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { listJoinRequests, type DataSubject } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 
@@ -20,13 +20,12 @@ type Export = Readonly<Record<keyof Labels["sections"], readonly Entry[]>>;
 export function buildExport(subject: DataSubject, language: Language): Export {
   const { name, email = "", person, terms, passkeys, corrections, objections, awards } = subject;
   const nameOf = (id: string) => subject.organisations.find((unit) => unit.id === id)?.name ?? id;
-  const isErased = isErasedAddress(email);
   return {
-    person: [{ name, email: isErased ? undefined : subject.email, phone: person?.phone }],
+    person: [{ name, email: isPlaceholderAddress(email) ? undefined : subject.email, phone: person?.phone }],
     formerDetails: [
       ...corrections.map(({ at, facts }) => ({
         name: facts["fromName"],
-        email: facts["fromEmail"],
+        email: isPlaceholderAddress(facts["fromEmail"] ?? "") ? undefined : facts["fromEmail"],
         until: at,
       })),
       // A registry file renames a person without a correction in the log.

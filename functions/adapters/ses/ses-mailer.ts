@@ -9,7 +9,7 @@ import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { isErasedAddress } from "#schemas/values/erased.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { indexPartitions } from "../dynamodb/index-partitions.ts";
 import { keys } from "../dynamodb/keys.ts";
 import { type LinkIssuerDeps, issueMailLink, insertMailSecret } from "../dynamodb/messaging/dynamo-links.ts";
@@ -107,7 +107,7 @@ export function sesMailer(
     const record = { ...buildPendingMailRecord(mail, at), ...(firstDueAt !== undefined && { firstDueAt }) };
     const [addressed, alliance] = await address(mail);
     const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
-    if (isErasedAddress(addressed.to.email)) {
+    if (isPlaceholderAddress(addressed.to.email)) {
       await mapInBatches([record, ...held], (one) => recordOutcome(one, { state: "dropped" }));
       return true;
     }
@@ -205,7 +205,7 @@ export function sesMailer(
     },
 
     sendSecret: async (mail, secret) => {
-      if (isErasedAddress(mail.to.email) || !(await isLive())) return false;
+      if (isPlaceholderAddress(mail.to.email) || !(await isLive())) return false;
       const { waiting: _waiting, ...record } = buildPendingMailRecord(mail, clock.now());
       await table.write([{ put: buildMailItem({ ...record, triedAt: record.at }) }]);
       const [addressed, alliance] = await address(mail);

@@ -6,6 +6,7 @@ import { buildBrowserCookie, readBrowserId } from "#functions/serving/http/brows
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { sameSitePath } from "#schemas/routes/same-site-path.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
+import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { startWebSession } from "../start-web-session.ts";
 import { PasskeySignInPage } from "./sign-in.page.tsx";
 import { signInTtlSeconds } from "./sign-in.rules.ts";
@@ -21,7 +22,8 @@ export async function signInWithPasskey(deps: DepsFrom<typeof dependencies>, req
     method === "POST" ? await deps.webSessions.consumePendingSignIn(challengeKey(browser, postedChallenge)) : undefined;
   const passkey = grant && (await deps.passkeys.verify(undefined, form.get("proof") ?? "", postedChallenge));
   const person = passkey && (await deps.registry.findPerson(passkey.personId));
-  if (grant && person) {
+  // A passkey needs no mailbox, so it would outlive the one that its owner left to a successor.
+  if (grant && person && !isVacatedAddress(person.email)) {
     await tryMarkRemovals(deps, person.id);
     return startWebSession(deps, request, person, grant.returnTo);
   }

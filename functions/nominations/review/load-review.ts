@@ -24,6 +24,7 @@ type LoadReviewResult =
 const accessEndedReasons: readonly DeadLinkReason[] = [
   "reassigned",
   "address-changed",
+  "mailbox-passed",
   "recused",
   "role-passed",
   "merged",

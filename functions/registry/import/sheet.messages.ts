@@ -84,7 +84,8 @@ export const sheetMessages = defineMessages({
       officers:
         "Mỗi địa chỉ thư cần một họ tên ở cột “Cán bộ lập hồ sơ” hoặc “Người đại diện”, tối đa 120 ký tự, cách nhau bằng dấu chấm phẩy; tối đa 10 người",
       email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
-      "email-other": "Địa chỉ này là của người khác trong danh bạ; ghi địa chỉ khác, hoặc đúng tên người đó",
+      "email-other":
+        "Địa chỉ này là của người khác trong danh bạ; ghi địa chỉ khác, hoặc đúng tên người đó. Người kế nhiệm dùng tiếp hộp thư thì được ghi ở trang đơn vị",
       "email-judges":
         "Người này đang thẩm định, bỏ phiếu hoặc quyết định, nên không lập hồ sơ cho đơn vị này được; hãy ghi một người khác",
       "email-twice": "Địa chỉ này đã ghi cho người khác ở hàng trên; mỗi người một địa chỉ",
@@ -201,7 +202,7 @@ export const sheetMessages = defineMessages({
         "Each email address needs a name under “Cán bộ lập hồ sơ” or “Người đại diện”, of at most 120 characters, separated by semicolons; at most 10 people",
       email: "Enter an email address, for example lan@lienminhhtx.vn",
       "email-other":
-        "Another person in the registry has this address; enter a different address, or that person’s name",
+        "Another person in the registry has this address; enter a different address, or that person’s name. A successor who keeps the mailbox is appointed on the unit’s page",
       "email-judges":
         "This person appraises, votes or decides, and so cannot nominate for this unit; enter someone else",
       "email-twice": "A row above has this address with a different name; each person needs their own address",

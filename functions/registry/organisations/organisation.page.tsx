@@ -19,6 +19,7 @@ import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/reg
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
@@ -122,7 +123,7 @@ function RoleHoldersSection({ people, existing }: Props & { existing: Organisati
           person: (
             <div>
               {canChange(role.role) ? <a href={routes.registryPerson(person.id)}>{person.name}</a> : person.name}
-              <span class="facts">{person.email}</span>
+              {!isPlaceholderAddress(person.email) && <span class="facts">{person.email}</span>}
             </div>
           ),
           role: roleNames[role.role],

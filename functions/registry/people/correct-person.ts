@@ -17,6 +17,7 @@ import type { OpenVote } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findMostGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
@@ -81,7 +82,7 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
     const unnamed = person.name === person.email;
     const stored = {
       name: unnamed ? "" : person.name,
-      email: person.email,
+      email: isVacatedAddress(person.email) ? "" : person.email,
       phone: person.phone ?? "",
     };
     return serveForm(request, {

@@ -17,14 +17,13 @@ export type RoleIneligibility = {
  * they can.
  */
 export function findRoleIneligibility(
-  { name, email }: Person,
+  person: Person,
   enteredName: string,
   currentSeats: readonly PersonRole[],
   target: { readonly organisation: Organisation; readonly roles: readonly RoleName[] },
 ): RoleIneligibility | undefined {
-  // The first administrator's name is their email address until they enter one.
-  if (name !== email && normalisePersonForSearch(name) !== normalisePersonForSearch(enteredName))
-    return { reason: "named", name };
+  const { name } = person;
+  if (isNamedOtherwise(person, enteredName)) return { reason: "named", name };
   if (isEditableOrganisation(target.organisation) && currentSeats.some(({ role }) => role !== "officer"))
     return { reason: "judges", name };
   const votesElsewhere = currentSeats.some(
@@ -32,3 +31,7 @@ export function findRoleIneligibility(
   );
   return votesElsewhere && target.roles.includes("cluster-voter") ? { reason: "votes", name } : undefined;
 }
+
+/** The first administrator's name is their email address until they enter one, so any name may be theirs. */
+export const isNamedOtherwise = ({ name, email }: Person, enteredName: string): boolean =>
+  name !== email && normalisePersonForSearch(name) !== normalisePersonForSearch(enteredName);

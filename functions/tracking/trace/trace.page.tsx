@@ -18,6 +18,7 @@ import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
 import type { NominationView } from "../status.rules.ts";
@@ -180,7 +181,7 @@ const renderContact = ({ name, standsInFor, email, phone }: HolderContact, langu
         <PhoneLink phone={phone} />{" "}
       </>
     )}
-    {email !== undefined && <a href={`mailto:${email}`}>{email}</a>}
+    {email !== undefined && !isPlaceholderAddress(email) && <a href={`mailto:${email}`}>{email}</a>}
   </div>
 );
 

@@ -62,6 +62,9 @@ export function affiliationsOfCorrection({ personId, was, now, by, approvedBy, d
   return isSameAddress(was.email, now.email) || isVouchedFor ? [] : [coolingOff(by, day)];
 }
 
+/** The leaver may still know the password of the mailbox that she left to her successor. */
+export const affiliationOfPassedMailbox = (leaverId: string, day: LocalDate): Affiliation => coolingOff(leaverId, day);
+
 /** Returns a person with further affiliations. Of several to one person, the longest is kept. */
 export function withAffiliations(person: Person, added: readonly Affiliation[]): Person {
   const shortestFirst = [...(person.ties ?? []), ...added]

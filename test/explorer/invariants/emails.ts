@@ -1,3 +1,4 @@
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { summarise } from "../forms/page.ts";
 import { openHome } from "../moves/home.ts";
 import { findByAddress } from "../world/directory.ts";
@@ -45,6 +46,8 @@ export function watchEmails(world: World) {
       const kind = world.records.all("mail").find((mail) => mail.subject === subject)?.kind ?? "";
       const flaw = findFlaw(`${subject} ${email.text}`);
       if (flaw !== undefined) world.fail("texts are whole", kind, `“${subject}” says “${flaw}”`);
+      if (isPlaceholderAddress(to))
+        world.fail("no email to a former address", `${kind} placeholder`, `“${subject}” to ${to} reaches nobody`);
       const isFormer = formerAddresses.has(to) && !findByAddress(world, to);
       if (isFormer && !allowedToFormerAddress.test(kind))
         world.fail("no email to a former address", kind, `“${subject}” went to ${to}`);

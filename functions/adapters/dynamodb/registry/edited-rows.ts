@@ -8,6 +8,7 @@ import { withFormerFacts } from "#schemas/rules/registry/former-facts.rules.ts";
 import { withReplacedFacts, withReplacedParts } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { keys, sha256Hex } from "../keys.ts";
+import { findPredecessors, withPassedMailbox } from "../seats/passed-mailboxes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { loadAppointmentAffiliations } from "./appointment-affiliations.ts";
@@ -50,8 +51,9 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   at: Instant,
 ): Promise<Rows> {
   const { organisations = [], people = [], clusters = [], roles = [] } = rows;
-  const [affiliations, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
+  const [affiliations, predecessors, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
     loadAppointmentAffiliations(table, roles, toLocalDate(at)),
+    findPredecessors(table, people, roles),
     table.getMany(
       Organisation,
       organisations.map(({ id }) => keys.organisation(id)),
@@ -81,7 +83,7 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
       merge(keepPhonesAndAffiliations(affiliated, storedPeople), storedPeople),
       storedPeople,
       at,
-    ),
+    ).map((person) => withPassedMailbox(person, predecessors.get(person.email.toLowerCase()), at)),
     clusters: merge(clusters, storedClusters).map((next) =>
       withReplacedParts(
         next,

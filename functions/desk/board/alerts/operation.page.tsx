@@ -8,6 +8,7 @@ import { SilentVoteNotices } from "#functions/votes/turnout/silence.page.tsx";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { operationMessages } from "./operation.messages.ts";
 
 type FailedMail = Pick<MailRecord, "failure" | "name" | "personId" | "state">;
@@ -59,8 +60,8 @@ export function OperationNotices(props: OperationWarnings) {
 function FailedMailNotices({ undelivered, failed, recipients, failuresCursor }: OperationWarnings) {
   const messages = operationMessages[usePageContext().language];
   const describe = ({ name, personId, failure }: FailedMail): string => {
-    const email = recipients?.find(({ id }) => id === personId)?.email;
-    return `${name}${email === undefined ? "" : ` (${email})`}${failure ? `: ${messages.failures[failure]}` : ""}`;
+    const address = recipients?.find(({ id, email }) => id === personId && !isPlaceholderAddress(email))?.email;
+    return `${name}${address === undefined ? "" : ` (${address})`}${failure ? `: ${messages.failures[failure]}` : ""}`;
   };
 
   const failures = new Set(undelivered.filter(({ failure }) => failure !== undefined).map(describe));

@@ -4,7 +4,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { findRemedyReturn } from "#functions/platform/remedies/remedy-return.rules.ts";
-import { type Reply } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -14,11 +14,14 @@ import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
 import { loadRegisteredName } from "../../people/load-registered-name.ts";
+import { mailboxMessages } from "../../people/pass-mailbox.messages.ts";
+import { isMailboxTicked } from "../../people/pass-mailbox.rules.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
+import { appointSuccessor, type SuccessorResult } from "./appoint-successor.ts";
 import { appointMessages } from "./appoint.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
 import { assignableRoles, appointForm, describeAppointmentRefusal } from "./appoint.rules.ts";
-import { appoint, type Appointment, type AppointResult, mustPropose } from "./appoint.ts";
+import { type Appointment, mustPropose } from "./appoint.ts";
 
 const dependencies = [
   providers.clock,
@@ -32,6 +35,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.seatChanges,
+  providers.seating,
   providers.sessions,
   providers.taskSources,
 ];
@@ -60,6 +64,7 @@ export async function appointPerson(deps: AppointDeps, request: AppointRequest):
   const backPath = fromList ? routes.registry() : routes.registryOrganisation(organisation.id);
 
   const { language } = pageContext;
+  const pageProps = { organisation, fromList, needsApproval, isHead };
   return serveForm(request, {
     form: appointForm(language, roles),
     defaults: {
@@ -68,10 +73,15 @@ export async function appointPerson(deps: AppointDeps, request: AppointRequest):
       email: query.get("email") ?? "",
     },
     loadKnown: () => loadRegisteredName(deps, form),
-    render: (state) => AppointPage({ organisation, fromList, needsApproval, isHead, form: state }),
+    render: (state) => AppointPage({ ...pageProps, form: state }),
     save: async ({ role, name, email, phone, reason = "" }) => {
       const formVersion = toLocalDate(deps.clock.now());
-      const result = await appoint(deps, { by, organisation, roles: role, name, email, phone, reason, formVersion });
+      const appointment = { by, organisation, roles: role, name, email, phone, reason, formVersion };
+      const result = await appointSuccessor(deps, appointment, (leaver) => isMailboxTicked(form, leaver));
+      if (result.outcome === "mailbox-offered") {
+        const offer = appointForm(language, roles, result.leaver).parse(form);
+        return htmlReply(pageContext, AppointPage, { ...pageProps, form: offer }, offer.status);
+      }
       if (result.outcome !== "saved") return { errors: explainFailure(result, language) };
       if (result.proposalId !== undefined)
         return findRemedyReturn(pageContext, "proposed") ?? proposedPath(viewer, { id: result.proposalId });
@@ -101,12 +111,14 @@ async function loadAuthority(deps: AppointDeps, { viewer, params }: AppointReque
 }
 
 function explainFailure(
-  result: Exclude<AppointResult, { outcome: "saved" }>,
+  result: Exclude<SuccessorResult, { outcome: "mailbox-offered" | "saved" }>,
   language: Language,
 ): Partial<Record<"email" | "reason" | "role", string>> {
   const { errors } = appointMessages[language];
   if (result.outcome === "no-reason") return { reason: errors.reason };
   if (result.outcome === "no-approver") return { email: errors.nobody };
+  if (result.outcome === "mailbox-refused")
+    return { email: mailboxMessages[language].obstacles[result.obstacle](result.leaver.name) };
 
   const { field, message } = describeAppointmentRefusal(result.refusal, language);
   return { [field]: message };

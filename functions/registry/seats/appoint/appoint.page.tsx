@@ -35,7 +35,7 @@ export function AppointPage({ organisation, form, fromList, needsApproval, isHea
         values={fromList ? { to: "registry" } : {}}
         back={isHead ? undefined : { href: routes.registryOrganisation(organisation.id), label: messages.back }}
       >
-        <FormFields form={form} names={["role", "name", "email", "phone"]} />
+        <FormFields form={form} names={["role", "name", "email", "consent", "phone"]} />
         {needsApproval && <FormField form={form} name="reason" />}
         <p>
           {messages.consequence} {needsApproval && messages.approvalNote}

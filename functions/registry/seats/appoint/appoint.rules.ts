@@ -4,6 +4,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Organisation, Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";
 import { isEditableOrganisation } from "../../organisations/organisation.rules.ts";
+import { mailboxField } from "../../people/pass-mailbox.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
@@ -57,8 +58,8 @@ export function describeAppointmentRefusal(
     : { field: "email", message: ineligibilityMessages[language][refusal.reason](refusal.name) };
 }
 
-/** The form that gives one person one or more of the assignable roles. */
-export function appointForm(language: Language, roles: readonly RoleName[]) {
+/** The form that gives one person one or more of the assignable roles. With `leaver`, it asks to pass on her mailbox. */
+export function appointForm(language: Language, roles: readonly RoleName[], leaver?: Person) {
   const messages = appointMessages[language];
   return defineForm(language, {
     role: field.checkboxes({
@@ -78,6 +79,7 @@ export function appointForm(language: Language, roles: readonly RoleName[]) {
       autocomplete: "off",
     }),
     email: field.email({ label: messages.email, hint: messages.emailHint, autocomplete: "off" }),
+    consent: mailboxField(language, leaver),
     phone: holderPhoneField(language),
     reason: field.optional(field.note({ label: messages.reason, hint: messages.reasonHint, maxChars: 500 })),
   });

@@ -17,6 +17,9 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { assertUncorrected } from "../../assert-unchanged.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { loadRegisteredName } from "../../people/load-registered-name.ts";
+import { mailboxMessages } from "../../people/pass-mailbox.messages.ts";
+import { isMailboxTicked } from "../../people/pass-mailbox.rules.ts";
+import { findOccupiedMailbox, hasApprover, type MailboxRequest, passMailbox } from "../../people/pass-mailbox.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { loadApprovalNeed } from "../../second-approval/second-approval.ts";
@@ -90,6 +93,23 @@ async function serveHandOver(deps: HandOverDeps, request: HandOverRequest): Prom
     loadKnown: () => loadRegisteredName(deps, form),
     render: (state) => HandOverPage({ ...pageProps, form: state }),
     save: async (values, posted) => {
+      const rejectUnapprovable = () =>
+        htmlReply(pageContext, HandOverPage, { ...pageProps, form: posted, approvers: [] }, 409);
+
+      const mailboxRequest = toMailboxRequest(request, seat, values);
+      const mailbox = await findOccupiedMailbox(deps, mailboxRequest);
+      if (mailbox) {
+        const { language } = pageContext;
+        const { leaver, obstacle } = mailbox;
+        if (obstacle) return { errors: { email: mailboxMessages[language].obstacles[obstacle](leaver.name) } };
+        if (!isMailboxTicked(form, leaver)) {
+          const offer = handOverForm(language, seat.role, holders, needsApproval, leaver).parse(form);
+          return htmlReply(pageContext, HandOverPage, { ...pageProps, form: offer }, offer.status);
+        }
+        if (needsApproval && !(await hasApprover(deps, mailboxRequest, seat.role))) return rejectUnapprovable();
+        await passMailbox(deps, mailboxRequest, leaver);
+      }
+
       const next = withPhone(await findOrBuildPerson(deps, values), values.phone);
       const ineligibility = await loadIneligibility(deps, target, next, values.name);
       if (ineligibility) {
@@ -101,8 +121,7 @@ async function serveHandOver(deps: HandOverDeps, request: HandOverRequest): Prom
       if (!needsApproval) return handOverAtOnce(deps, request, seat, { ...values, next });
 
       const proposed = await proposeHandOver(deps, request, target, { ...values, next });
-      if (proposed.outcome === "proposed") return proposedPath(viewer, proposed.proposal);
-      return htmlReply(pageContext, HandOverPage, { ...pageProps, form: posted, approvers: [] }, 409);
+      return proposed.outcome === "proposed" ? proposedPath(viewer, proposed.proposal) : rejectUnapprovable();
     },
   });
 }
@@ -122,6 +141,15 @@ async function loadSeatToHandOver(
   if (!organisation) throw new NotFound(`Organisation ${seat.organisationId} was not found`);
 
   return { seat, organisation, holders, ...approvalNeed };
+}
+
+function toMailboxRequest(
+  { viewer, seat: administrator }: HandOverRequest,
+  { role, organisationId }: Seat,
+  { from, name, email }: ValuesOf<typeof handOverForm>,
+): MailboxRequest {
+  const by = { person: viewer.person, seat: administrator };
+  return { by, organisationId, roles: [role], name, email, outgoingId: from.person.id };
 }
 
 async function loadIneligibility(

@@ -4,11 +4,14 @@ import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { legacyFormReason } from "#functions/platform/pure/legacy-form-reason.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
-import type { PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
+import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
 import { dayBefore } from "#schemas/values/dates.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
+import { mailboxField } from "../../people/pass-mailbox.rules.ts";
 import { reasonField } from "../../reason-field.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { holderPhoneField } from "../appoint/appoint.rules.ts";
+import { isNamedOtherwise } from "../ineligibility.rules.ts";
 
 /** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
 const isSigningRole = (role: RoleName): boolean => role === "chairman";
@@ -17,11 +20,17 @@ const isSigningRole = (role: RoleName): boolean => role === "chairman";
 export const toHolderOption = ({ person }: SeatHolder): Option => ({
   value: person.id,
   label: person.name,
-  hint: person.email,
+  hint: isPlaceholderAddress(person.email) ? undefined : person.email,
 });
 
-/** The form that names the outgoing holder and the successor. */
-export function handOverForm(language: Language, role: RoleName, holders: readonly SeatHolder[], needsReason: boolean) {
+/** The form that names the outgoing holder and the successor. With `leaver`, it asks to pass on her mailbox. */
+export function handOverForm(
+  language: Language,
+  role: RoleName,
+  holders: readonly SeatHolder[],
+  needsReason: boolean,
+  leaver?: Person,
+) {
   const { handOver: messages, signing } = registryMessages[language];
   return defineForm(
     language,
@@ -40,6 +49,7 @@ export function handOverForm(language: Language, role: RoleName, holders: readon
         error: messages.errors.email,
         autocomplete: "off",
       }),
+      consent: mailboxField(language, leaver),
       phone: holderPhoneField(language),
       signsAs: field.when(
         isSigningRole(role),
@@ -61,9 +71,12 @@ export function handOverForm(language: Language, role: RoleName, holders: readon
         ),
       ),
     },
-    ({ email }) => ({
-      email: holders.some(({ person }) => person.email.toLowerCase() === email) && messages.errors.same,
-    }),
+    ({ name = "", email }) => {
+      const isHolder = holders.some(
+        ({ person }) => person.email.toLowerCase() === email && !isNamedOtherwise(person, name),
+      );
+      return { email: isHolder && messages.errors.same };
+    },
   );
 }
 

@@ -8,6 +8,7 @@ import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-
 import { RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { sectionMessages } from "../../show/sections.messages.ts";
 import { Pager } from "./pager.page.tsx";
@@ -108,7 +109,7 @@ function Holder({ role, organisationId, organisation, person, personId, email, f
     roleNames[role],
     capacity && signing[capacity].label,
     <span class="date">{`${messages.since} ${formatShortDate(from)}`}</span>,
-    <EmailAddress email={email} />,
+    !isPlaceholderAddress(email) && <EmailAddress email={email} />,
   ];
 
   return (

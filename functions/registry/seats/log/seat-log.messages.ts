@@ -75,6 +75,7 @@ export const seatLogMessages = defineMessages({
     listed: (provinces: string, added: string, corrected: string, ended: string) =>
       `${provinces}: ${added} đơn vị mới, ${corrected} được sửa, ${ended} ngừng hoạt động.`,
     reason: (reason: string) => `Lý do: ${reason}`,
+    mailboxPassed: (name: string, email: string) => `${name} để lại hộp thư ${email} cho người kế nhiệm.`,
     proposedBy: (name: string) => `Người đề nghị: ${name}`,
     loaded: (roles: string, people: string) => `${roles} vai trò, ${people} người.`,
     deciding: "Vai trò quyết định được ghi trong tệp:",
@@ -153,6 +154,7 @@ export const seatLogMessages = defineMessages({
     listed: (provinces: string, added: string, corrected: string, ended: string) =>
       `${provinces}: ${withCount(Number(added), "new unit")}, ${corrected} corrected, ${ended} ended.`,
     reason: (reason: string) => `Reason: ${reason}`,
+    mailboxPassed: (name: string, email: string) => `${name} left the mailbox ${email} to a successor.`,
     proposedBy: (name: string) => `Proposed by: ${name}`,
     loaded: (roles: string, people: string) => `Roles: ${roles}. People: ${people}.`,
     deciding: "Decision-making roles in the file:",

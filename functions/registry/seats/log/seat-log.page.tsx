@@ -11,6 +11,7 @@ import type { SeatEvent, SeatLogHead } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { describeSeasonChanges } from "./season-changes.rules.ts";
 import { seatLogMessages } from "./seat-log.messages.ts";
@@ -95,6 +96,7 @@ function EventDetail(props: DetailProps) {
   if (facts["nomination"]) return <NominationLink id={facts["nomination"]} />;
   if (kind === "erased") return <p>{nameOf(facts["person"], props.names)}</p>;
   if (kind === "listed") return <ImportDetail {...props} />;
+  if (kind === "corrected" && isVacatedAddress(facts["email"] ?? "")) return <PassedMailboxDetail {...props} />;
   if (findSubjectName(facts) !== undefined || kind === "corrected") return <RecordChangeDetail {...props} />;
   if (facts["fromEmail"] !== undefined) return <ProposedCorrectionDetail {...props} />;
   return <SeatChangeDetail {...props} />;
@@ -136,6 +138,11 @@ function ImportDetail({ event: { facts } }: DetailProps) {
       {reason && <p>{messages.reason(reason)}</p>}
     </>
   );
+}
+
+function PassedMailboxDetail({ event: { facts } }: DetailProps) {
+  const messages = seatLogMessages[usePageContext().language];
+  return <p>{messages.mailboxPassed(facts["fromName"] ?? "", facts["fromEmail"] ?? "")}</p>;
 }
 
 function RecordChangeDetail({ event: { kind, facts } }: DetailProps) {

@@ -53,6 +53,20 @@ function chooseFreeAddress({ world, chooser }: Aim): string {
   return chooser.pick("address", chooser.chance("known address", 0.5) ? free : []) ?? inventAddress(chooser);
 }
 
+/** The only seat of somebody near the work, if it can change hands without an approval. */
+function findSeatWithMailbox({ world, seat, unitId }: Aim) {
+  const roles = currentRoles(world);
+  const voterIds = world.records
+    .all("session")
+    .flatMap(({ state, electorate }) => (state === "open" ? electorate.map(({ personId }) => personId) : []));
+  return [...(seat ? [seat] : []), ...roles.filter(({ organisationId }) => organisationId === unitId)].find(
+    ({ role, personId }) =>
+      (role === "officer" || role === "reviewer") &&
+      !voterIds.includes(personId) &&
+      roles.filter((one) => one.personId === personId).length === 1,
+  );
+}
+
 export const ofPeople: Disturbances = {
   "correct an address": [
     5,
@@ -88,6 +102,27 @@ export const ofPeople: Disturbances = {
           ...choosePerson(aim),
         }),
       ),
+  ],
+  "pass a mailbox": [
+    8,
+    (aim) => {
+      const seat = findSeatWithMailbox(aim);
+      const leaver = aim.world.records.find("person", seat?.personId);
+      if (!seat || !leaver) return undefined;
+      const { organisationId, role } = seat;
+      const path = `/registry/roles/${organisationId}/${role}`;
+      // The form returns with the box, which the retry ticks.
+      const successor = { name: [inventName(aim.chooser, "successor")], email: [leaver.email] };
+      if (aim.chooser.chance("handed over", 0.6))
+        return [send(administrator, path, { from: [leaver.id], ...successor })];
+
+      const keeper = keeperOf({ ...aim, seat });
+      const until = aim.day(aim.chooser.chance("ends today", 0.5) ? 0 : -1);
+      return [
+        send(keeper, `${path}/end`, { from: [leaver.id], until }),
+        send(keeper, `/registry/organisations/${organisationId}/people`, { role: [role], ...successor }),
+      ];
+    },
   ],
   "end a seat": [
     2,

@@ -99,7 +99,7 @@ describe("handing a role over", () => {
     ["a person who does not hold the role", { ...mai, from: "binh" }, "from"],
     ["no name", { ...mai, name: " " }, "name"],
     ["no address", { ...mai, email: "mai" }, "email"],
-    ["the same person", { ...mai, email: "lan@kontum.example" }, "email"],
+    ["the same person", { ...mai, name: "Y Lan", email: "lan@kontum.example" }, "email"],
   ])("changes nothing for %s", async (_what, fields, field) => {
     const reply = await handOver(fields);
     expect(reply.status).toBe(422);
