@@ -2,7 +2,7 @@ import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { readBrowserId } from "#functions/serving/http/browser-cookie.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
-import { webSessionSeconds } from "#schemas/auth/web-session.ts";
+import { longSignInSeconds, webSessionSeconds } from "#schemas/auth/web-session.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 
 /** Placeholder browser id that records that an address has signed in from any browser. */
@@ -20,10 +20,12 @@ export async function startWebSession(
   { cookies }: PageRequest,
   person: Person,
   returnTo: string,
+  { isLong }: { readonly isLong: boolean } = { isLong: false },
 ): Promise<Reply> {
   // End any existing session: a browser is signed in as one person at a time.
   if (cookies["session"]) await webSessions.end(cookies["session"]);
   const browsers = [anyBrowser, readBrowserId(cookies)].filter((id) => id !== undefined);
-  const sessionToken = await webSessions.start(person, [...new Set(browsers)]);
-  return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge: webSessionSeconds }]);
+  const sessionToken = await webSessions.start(person, [...new Set(browsers)], { isLong });
+  const maxAge = isLong ? longSignInSeconds : webSessionSeconds;
+  return seeOther(returnTo, [{ name: "session", value: sessionToken, maxAge }]);
 }

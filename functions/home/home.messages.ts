@@ -19,6 +19,11 @@ export const taskMessages = defineMessages({
       "Hiện không ai được giải quyết việc này, vì ai cũng liên quan đến hồ sơ hoặc người đã ghi; chờ thêm cũng không thay đổi. Hãy giao vai trò cho một người nữa. Nếu chính ông/bà đã ghi, cũng có thể rút lại để người khác ghi.",
     voted: "Việc này vẫn hiện sau khi bỏ phiếu. Mở lá phiếu để xem đã được ghi nhận chưa.",
     mailTo: (email: string) => `Thư đến ${email}`,
+    hiddenTask: {
+      title: "Một việc khác đang chờ",
+      reason: "Thiết bị này được giữ đăng nhập chỉ để làm hồ sơ của đơn vị.",
+      button: "Đăng nhập lại để xem",
+    },
     emailLink: "Gửi đường dẫn cho tôi",
     allReviews: "Các hồ sơ chờ ý kiến",
     said: {
@@ -87,6 +92,11 @@ export const taskMessages = defineMessages({
       "Nobody may decide this, because nobody is independent of its nominee and its author, and waiting will not change that. Appoint one more person. If you are the author, you can also withdraw it and let someone else enter it.",
     voted: "This stays listed after you vote. Open your ballot to see whether it is recorded.",
     mailTo: (email) => `It goes to ${email}`,
+    hiddenTask: {
+      title: "Another task is waiting",
+      reason: "This device stays signed in only for work on your unit’s dossiers.",
+      button: "Sign in again to see it",
+    },
     emailLink: "Email me the link",
     allReviews: "Dossiers waiting for your answer",
     said: {

@@ -17,6 +17,7 @@ import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/da
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import { taskMessages } from "./home.messages.ts";
+import { isShownToOldSignIn } from "./old-sign-in-tasks.rules.ts";
 
 type Props = {
   readonly task: TaskRow;
@@ -30,8 +31,10 @@ type Props = {
 
 /** Renders one task: the act, until when, and one button. */
 export function TaskListItem(props: Props) {
-  const { language } = usePageContext();
+  const { language, viewer } = usePageContext();
   const { task, now } = props;
+  if (viewer?.hasOldSignIn && !isShownToOldSignIn(task)) return <HiddenTask {...props} />;
+
   const notes = listNotes(task, language);
   return (
     <li>
@@ -62,6 +65,25 @@ export function TaskListItem(props: Props) {
       </div>
       <div>
         <TaskButton {...props} />
+      </div>
+    </li>
+  );
+}
+
+/** Tells an old sign-in that a task waits and until when, but not what it is about. */
+function HiddenTask({ task, now, kind }: Props) {
+  const { hiddenTask } = taskMessages[usePageContext().language];
+  return (
+    <li>
+      <div>
+        <h2>{hiddenTask.title}</h2>
+        <p>{hiddenTask.reason}</p>
+      </div>
+      <div>{task.deadline && <DueDate task={task} due={task.deadline.due} now={now} />}</div>
+      <div>
+        <ButtonLink href={routes.signIn()} kind={kind}>
+          {hiddenTask.button}
+        </ButtonLink>
       </div>
     </li>
   );

@@ -32,7 +32,7 @@ export const noticeMessages = defineMessages({
     periods: {
       title: "Lưu trong bao lâu",
       items: [
-        "Mã đăng nhập hết hạn sau 10 phút, phiên đăng nhập sau 12 giờ, khóa API sau tối đa 365 ngày, danh sách cá nhân tải lên mà chưa lập hồ sơ sau 180 ngày. Chúng được xóa ít ngày sau đó.",
+        "Mã đăng nhập hết hạn sau 10 phút, phiên đăng nhập sau 12 giờ (30 ngày nếu cán bộ lập hồ sơ chọn giữ đăng nhập), khóa API sau tối đa 365 ngày, danh sách cá nhân tải lên mà chưa lập hồ sơ sau 180 ngày. Chúng được xóa ít ngày sau đó.",
         "Quyết định đã ký và dấu ghi nhận đã bỏ phiếu được lưu ít nhất 70 năm.",
         "Các dữ liệu khác không tự xóa. Bản sao lưu giữ dữ liệu cũ cho tới khi người vận hành bỏ bản đó.",
       ],
@@ -85,7 +85,7 @@ export const noticeMessages = defineMessages({
     periods: {
       title: "How long it is kept",
       items: [
-        "A sign-in code expires after 10 minutes, a session after 12 hours, an API key after at most 365 days, and an uploaded list of people that led to no dossiers after 180 days. They are deleted a few days later.",
+        "A sign-in code expires after 10 minutes, a session after 12 hours (30 days if a nominating officer chooses to stay signed in), an API key after at most 365 days, and an uploaded list of people that led to no dossiers after 180 days. They are deleted a few days later.",
         "Signed decisions and the marks of who voted are kept for at least 70 years.",
         "Other data is not deleted automatically. A backup keeps old data until the operator discards it.",
       ],

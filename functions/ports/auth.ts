@@ -70,9 +70,15 @@ export type WebSessionStore = {
    * Starts a session and returns the cookie value. Only its hash is stored. `browsers` are known for the person's email
    * address for a year.
    */
-  readonly start: (person: Person, browsers?: readonly string[]) => Promise<string>;
+  readonly start: (
+    person: Person,
+    browsers?: readonly string[],
+    options?: { readonly isLong: boolean },
+  ) => Promise<string>;
   readonly find: (cookie: string) => Promise<WebSession | undefined>;
   readonly end: (cookie: string) => Promise<void>;
+  /** Ends a person's 30-day sign-ins. An index finds them, so one that is only seconds old may survive. */
+  readonly endLongSignIns: (person: Pick<Person, "email" | "id">) => Promise<void>;
   /** Stores a pending sign-in under the hash of its secret. */
   readonly savePendingSignIn: (secret: string, signIn: OneTimeCredential) => Promise<void>;
   /**

@@ -86,11 +86,18 @@ export function page<Name extends string>(spec: PageSpec<Name>): HttpHandler {
 
 function middlewaresFor<Name extends string>(spec: PageSpec<Name>): RouteMiddleware[] {
   const common = [parseRequest({ files: spec.files }), rejectCrossSitePost()];
-  if (spec.for === "everyone") return [...common, loadSession()];
+  if (spec.for === "everyone") return [...common, loadSession(spec.name)];
   if (spec.for === "link") return [...common, requireLinkToken(), parseUpload(), verifyCsrfToken(linkTokenOf)];
 
   const roleCheck = spec.for === "anyone-signed-in" ? [] : [requireAudience(spec.for)];
-  return [...common, loadSession(), requireSignIn(), ...roleCheck, parseUpload(), verifyCsrfToken(sessionCookieOf)];
+  return [
+    ...common,
+    loadSession(spec.name),
+    requireSignIn(),
+    ...roleCheck,
+    parseUpload(),
+    verifyCsrfToken(sessionCookieOf),
+  ];
 }
 
 async function servePage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {

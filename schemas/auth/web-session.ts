@@ -44,5 +44,9 @@ export type AttemptCounter = z.infer<typeof AttemptCounter>;
 /** The stored session and its cookie expire together. */
 export const webSessionSeconds = 12 * 3600;
 
+/** The lifetime of an officer's sign-in if she asks to stay signed in. Use does not extend it. */
+export const longSignInDays = 30;
+export const longSignInSeconds = longSignInDays * 86_400;
+
 /** Lifetime of a link that signs in from any browser, such as the first administrator's. */
 export const signInLinkTtlSeconds = 7 * 86_400;

@@ -1,11 +1,20 @@
 import * as z from "zod";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { WebSessionStore } from "#functions/ports/auth.ts";
 import type { Clock, Random } from "#functions/ports/system.ts";
-import { AttemptCounter, OneTimeCredential, WebSession, webSessionSeconds } from "#schemas/auth/web-session.ts";
+import { isLongSignIn } from "#schemas/auth/long-sign-in.rules.ts";
+import {
+  AttemptCounter,
+  longSignInSeconds,
+  OneTimeCredential,
+  WebSession,
+  webSessionSeconds,
+} from "#schemas/auth/web-session.ts";
 import { Digest, Instant } from "#schemas/primitives.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { RecordSigning } from "../kms/kms-record-signing.ts";
+import { indexPartitions } from "./index-partitions.ts";
 import { buildAddressKeys } from "./indexes/address-keys.ts";
 import { sha256Hex, keys } from "./keys.ts";
 import type { TableWrite } from "./table-writes.ts";
@@ -57,13 +66,13 @@ export function dynamoWebSessions(
   };
 
   return {
-    start: async ({ id, email }, browsers = []) => {
-      // The cookie includes the person's id so that the person can be loaded in parallel with the session. The hash
-      // covers the id.
-      const cookie = `${random.token()}.${id}`;
+    start: async ({ id, email }, browsers = [], { isLong } = { isLong: false }) => {
+      // The cookie includes the person's id and its kind, so that all that a request checks can be loaded in
+      // parallel with the session. The hash covers both.
+      const cookie = `${random.token()}.${id}${isLong ? ".long" : ""}`;
       const hash = sha256Hex(cookie);
       const now = clock.now();
-      const expires = addSeconds(now, webSessionSeconds);
+      const expires = addSeconds(now, isLong ? longSignInSeconds : webSessionSeconds);
       const session = { hash, personId: id, email, createdAt: now, expires };
       await table.write([
         {
@@ -88,6 +97,11 @@ export function dynamoWebSessions(
       return (await check())(session, signature) ? found : undefined;
     },
     end: (cookie) => table.write([{ remove: keys.webSession(sha256Hex(cookie)) }]),
+    endLongSignIns: async ({ id, email }) => {
+      const sessions = await listSessionsOfAddress(table, email);
+      const own = sessions.filter((session) => session.personId === id && isLongSignIn(session));
+      await mapInBatches(own, ({ hash }) => table.write([{ remove: keys.webSession(hash) }]));
+    },
     savePendingSignIn: async (secret, signIn) => {
       const hash = sha256Hex(secret);
       const put = { ...keys.pendingSignIn(hash), ttl: toEpochSeconds(signIn.expires), ...signIn };
@@ -165,12 +179,21 @@ export function dynamoWebSessions(
   };
 }
 
+/** The index also lists the address's links, emails and objections. */
+async function listSessionsOfAddress(table: WorkTable, email: string): Promise<WebSession[]> {
+  const partition = indexPartitions.queueOfAddress(email);
+  const rows = await table.queryAllLagging(RowKey, { index: "byQueue", partition, projection: ["PK", "SK"] });
+  const sessionKeys = rows.filter(({ SK }) => SK === keys.webSession("").SK);
+  return table.getMany(WebSession, sessionKeys);
+}
+
 function buildKnownBrowserWrite(browser: string, email: string, now: Instant): TableWrite {
   const expires = addSeconds(now, yearSeconds);
   const key = keys.knownBrowser(sha256Hex(browser + email));
   return { put: { ...key, ttl: toEpochSeconds(expires), expires } };
 }
 
+const RowKey = z.object({ PK: z.string(), SK: z.string() });
 const PendingSignInRow = OneTimeCredential.extend({ stamp: z.string() });
 /** The code that a browser used last. It holds no session token: a repeat starts a new session. */
 const UsedCodeRow = z.object({

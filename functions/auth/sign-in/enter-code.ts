@@ -9,15 +9,17 @@ import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { readBrowserId, withBrowserCookie } from "#functions/serving/http/browser-cookie.ts";
 import { ResendPage } from "#functions/serving/middleware/resend.page.tsx";
 import { page, type PageRequest } from "#functions/serving/page.ts";
+import { mayStaySignedIn } from "#schemas/auth/long-sign-in.rules.ts";
 import { signInLinkTtlSeconds } from "#schemas/auth/web-session.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { sameSitePath } from "#schemas/routes/same-site-path.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { predatesAddressChange } from "../one-time-code.ts";
 import { startWebSession } from "../start-web-session.ts";
 import { EnterCodePage } from "./sign-in.page.tsx";
 import { isLongSecret, sanitiseLinkCode, codeRateLimits, parseCode, signInTtlSeconds } from "./sign-in.rules.ts";
 
-const dependencies = [providers.random, providers.registry, providers.webSessions];
+const dependencies = [providers.clock, providers.random, providers.registry, providers.webSessions];
 type CodeDeps = DepsFrom<typeof dependencies>;
 
 type Redemption =
@@ -36,8 +38,10 @@ export async function enterCode(deps: CodeDeps, request: PageRequest): Promise<R
   // The emailed link was opened in another tab.
   if (kept && pageContext.viewer) return htmlReply(pageContext, ResendPage, { kept });
 
+  const wantsToStay = method === "GET" ? undefined : form.get("stay") === "yes";
   const pageProps = {
     kept,
+    wantsToStay,
     isKnownBrowser: browser !== undefined,
     formInput,
     email: form.get("email") ?? "",
@@ -58,8 +62,15 @@ export async function enterCode(deps: CodeDeps, request: PageRequest): Promise<R
     return htmlReply(pageContext, EnterCodePage, { ...pageProps, refused }, refused === "tooOften" ? 429 : 422);
   }
 
-  const redirect = await startWebSession(deps, request, redemption.person, redemption.returnTo);
+  const { person, returnTo } = redemption;
+  const isLong = wantsToStay === true && (await allowsLongSignIn(deps, person, formInput));
+  const redirect = await startWebSession(deps, request, person, returnTo, { isLong });
   return kept ? offerKeptInput(pageContext, kept, redirect) : redirect;
+}
+
+/** A link with a long secret works in any browser, and its page has no box. */
+async function allowsLongSignIn({ clock, registry }: CodeDeps, person: Person, code: string): Promise<boolean> {
+  return !isLongSecret(code) && mayStaySignedIn(await registry.listTermsByPerson(person.id), toLocalDate(clock.now()));
 }
 
 async function redeemCode(deps: CodeDeps, code: string, browser: string | undefined): Promise<Redemption> {

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 export const signInMessages = defineMessages({
   vi: {
@@ -12,6 +13,9 @@ export const signInMessages = defineMessages({
     code: "Mã trong thư",
     codeHint:
       "Ví dụ: 1234-5678. Mã dùng được một lần, trong mười phút, ở chính trình duyệt này. Có nhiều thư thì mã nào cũng được.",
+    stay: (days: number) => `Giữ đăng nhập trên thiết bị này trong ${days} ngày`,
+    stayHint:
+      "Chỉ có tác dụng với cán bộ lập hồ sơ không giữ vai trò nào khác. Xin đừng đánh dấu trên máy dùng chung. Nếu mất máy, hãy đăng nhập ở máy khác rồi đăng xuất.",
     signIn: "Đăng nhập",
     linkLead: "Đánh dấu ô dưới đây rồi bấm nút để đăng nhập. Đường dẫn này dùng được một lần.",
     consent: "Tôi muốn đăng nhập trên thiết bị này",
@@ -53,6 +57,9 @@ export const signInMessages = defineMessages({
     code: "Code from the email",
     codeHint:
       "For example 1234-5678. It works once, for ten minutes, in this browser. If you received several emails, any of their codes will do.",
+    stay: (days: number) => `Stay signed in on this device for ${withCount(days, "day")}`,
+    stayHint:
+      "This works only for a nominating officer who has no other role. Do not tick it on a shared computer. If you lose the device, sign in elsewhere and then sign out.",
     signIn: "Sign in",
     linkLead: "Tick the box and press the button to sign in. This link works once.",
     consent: "I want to sign in on this device",

@@ -1,6 +1,6 @@
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { consentErrors, ConsentField } from "#functions/platform/components/forms/consent.tsx";
-import { ErrorSummary } from "#functions/platform/components/forms/field.tsx";
+import { CheckboxField, ErrorSummary } from "#functions/platform/components/forms/field.tsx";
 import { CarriedFields } from "#functions/platform/components/forms/kept-input.tsx";
 import { passkeyFormAttributes } from "#functions/platform/components/forms/passkey-fields.tsx";
 import { SignInForm } from "#functions/platform/components/forms/sign-in-form.tsx";
@@ -15,7 +15,9 @@ import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
 import { passkeyMessages } from "#functions/platform/messages/passkey.messages.ts";
 import type { Consent } from "#functions/platform/pure/consent.ts";
 import { homeMessages } from "#functions/platform/site/home.messages.ts";
+import { longSignInDays } from "#schemas/auth/web-session.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { codeForm } from "../code-form.rules.ts";
 import { signInMessages } from "./sign-in.messages.ts";
 import { isLongSecret } from "./sign-in.rules.ts";
@@ -29,12 +31,13 @@ type Props = {
 type RequestCodeProps = Props & { readonly form: FormState };
 
 export function RequestCodePage({ returnTo, kept, form }: RequestCodeProps) {
-  const { language } = usePageContext();
+  const { language, oldSignInEmail } = usePageContext();
   const messages = signInMessages[language];
+  const lead = oldSignInEmail === undefined ? undefined : formMessages[language].oldSignIn.lead;
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
-      <PageHead title={messages.title} />
+      <PageHead title={messages.title} lead={lead} />
       <SignInForm returnTo={returnTo} form={form} kept={kept} />
     </Layout>
   );
@@ -49,6 +52,8 @@ type CodeProps = Props & {
   readonly isCrowded?: boolean;
   readonly formInput?: string;
   readonly consent?: Consent;
+  /** How the box to stay signed in was posted. Undefined until then. */
+  readonly wantsToStay?: boolean | undefined;
   readonly refused?: "code" | "elsewhere" | "tooOften";
 };
 
@@ -99,11 +104,27 @@ function TypeCodePage(props: CodeProps) {
       <form method="post" action={routes.signInCode()}>
         <PreservedFields {...props} />
         <FormFields form={form} />
+        <StayField {...props} />
         <Button>{messages.signIn}</Button>
       </form>
       {props.kept && <p class="hint">{formMessages[language].otherTab}</p>}
       <NoEmailHelp {...props} />
     </Layout>
+  );
+}
+
+/** Everybody sees the box, so that it reveals nobody's role. It starts ticked only for renewing an old sign-in. */
+function StayField({ email, wantsToStay }: CodeProps) {
+  const { language, oldSignInEmail } = usePageContext();
+  const messages = signInMessages[language];
+  const isRenewal = oldSignInEmail !== undefined && (email === "" || isSameAddress(email, oldSignInEmail));
+  return (
+    <CheckboxField
+      name="stay"
+      label={messages.stay(longSignInDays)}
+      hint={messages.stayHint}
+      checked={wantsToStay ?? isRenewal}
+    />
   );
 }
 

@@ -9,7 +9,10 @@ import { routes } from "#schemas/routes/routes.ts";
 
 const dependencies = [providers.webSessions];
 
-/** Signs the user out and deletes the stored session, so that a copied cookie stops working too. */
+/**
+ * Signs the user out and deletes the stored session, so that a copied cookie stops working too. It also ends her 30-day
+ * sign-ins on other devices, which is the remedy for a lost phone.
+ */
 export async function signOut(
   { webSessions }: DepsFrom<typeof dependencies>,
   { pageContext, form, cookies }: PageRequest,
@@ -23,6 +26,8 @@ export async function signOut(
     // Otherwise Back would sign the person in again on a shared computer.
     const browser = readBrowserId(cookies);
     if (browser !== undefined) await webSessions.forgetUsedCode(browser);
+    // Last, so that a failed search cannot leave this browser signed in.
+    await webSessions.endLongSignIns(pageContext.viewer.person);
   }
   const reply = seeOther(routes.home(), [{ name: "session", value: "", maxAge: 0 }]);
   // Deletes the drafts on this device.

@@ -38,6 +38,10 @@ export const formMessages = defineMessages({
     typed: "Nội dung ông/bà đã ghi",
     sessionEnded:
       "Nội dung vừa gửi chưa được ghi, nhưng trang này vẫn giữ. Đăng nhập lại ngay dưới đây rồi gửi tiếp, không phải gõ lại.",
+    oldSignIn: {
+      title: "Việc này cần đăng nhập lại",
+      lead: "Thiết bị này được giữ đăng nhập chỉ để làm hồ sơ của đơn vị. Với việc khác, xin đăng nhập lại.",
+    },
     otherTab: "Đã đăng nhập ở thẻ khác? Quay lại trang này và bấm nút trên, không cần điền gì.",
     resendTitle: "Nội dung của ông/bà vẫn còn, chưa được gửi",
     resendLead:
@@ -86,6 +90,10 @@ export const formMessages = defineMessages({
     typed: "What you typed",
     sessionEnded:
       "Your form was not recorded, but this page keeps it. Sign in again below and send it, without typing it again.",
+    oldSignIn: {
+      title: "This needs a new sign-in",
+      lead: "This device stays signed in only for work on your unit’s dossiers. For anything else, sign in again.",
+    },
     otherTab: "Signed in on another tab? Return to this page and press the button above, leaving the field empty.",
     resendTitle: "Your input is still here, and has not been sent",
     resendLead:

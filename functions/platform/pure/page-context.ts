@@ -3,7 +3,12 @@ import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import type { OperatorSettings, OwnAlliance } from "#schemas/runtime/env.ts";
 
 /** The signed-in person and the seats that they hold today. */
-export type Viewer = { readonly person: Person; readonly seats: readonly PersonRole[] };
+export type Viewer = {
+  readonly person: Person;
+  readonly seats: readonly PersonRole[];
+  /** She signed in over twelve hours ago, so a page shows her only her unit's work on dossiers. */
+  readonly hasOldSignIn?: true;
+};
 
 /** Lets all of a person's links to one form share a draft on the device. */
 export type LinkDraft = {
@@ -21,6 +26,8 @@ export type PageContext = {
   /** When the request arrived. Error pages have no clock. */
   readonly now?: Instant;
   readonly viewer?: Viewer;
+  /** The address of this browser's old sign-in, also on a page that does not accept it. It grants nothing. */
+  readonly oldSignInEmail?: string | undefined;
   /** The CSRF token that `CsrfField` puts in every form that changes data. */
   readonly csrfToken: string;
   /** The submitted fields, if the page is the response to a POST. */

@@ -13,6 +13,7 @@ export const buildPageContext = (request: ParsedRequest, csrfSecret: string, eve
   now: providers.clock.get().now(),
   ...(request.method === "POST" && { postedForm: request.form }),
   ...(event.viewer && { viewer: event.viewer }),
+  ...(event.oldSignInEmail !== undefined && { oldSignInEmail: event.oldSignInEmail }),
   csrfToken: createCsrfToken(csrfSecret),
   mock: (process.env["SEAL_MODE"] ?? "mock") === "mock",
   ...siteContactOf(event),

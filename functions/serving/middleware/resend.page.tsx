@@ -9,10 +9,11 @@ import { routes } from "#schemas/routes/routes.ts";
 
 type Props = { readonly kept: KeptInput };
 
-/** Asks a person whose session ended to sign in, and carries their submission along. */
+/** Asks a person whose session ended, or is too old for this act, to sign in, and carries their submission along. */
 export function SessionEndedPage({ kept }: Props) {
-  const { language } = usePageContext();
-  const { title } = problemMessages[language].problems["signed-out"];
+  const { language, oldSignInEmail } = usePageContext();
+  const { title } =
+    oldSignInEmail === undefined ? problemMessages[language].problems["signed-out"] : formMessages[language].oldSignIn;
   // A form without text is a button, whose path may have no page to return to.
   const returnTo = listTypedTexts(kept.fields).length > 0 ? kept.action : "/";
   return (

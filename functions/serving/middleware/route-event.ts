@@ -10,6 +10,8 @@ export type RouteEvent = APIGatewayProxyEventV2 & {
   readonly parsed?: ParsedRequest;
   /** Set by `loadSession` when the caller is signed in. */
   readonly viewer?: Viewer | undefined;
+  /** Set by `loadSession` when the caller has an old sign-in, whether or not the route accepts it. */
+  readonly oldSignInEmail?: string | undefined;
 };
 
 /** Runs before a route's handler. It rejects a request by throwing or by returning a reply. */

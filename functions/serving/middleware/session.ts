@@ -3,10 +3,11 @@ import { minimalPageContext } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { loadViewer } from "../http/authentication.ts";
+import { loadSignIn } from "../http/authentication.ts";
 import { buildPageContext } from "../http/build-page-context.ts";
 import { rememberViewer } from "../http/request-viewer.ts";
 import { loadSiteContact, siteContactOf } from "../http/site-contact.ts";
+import { oldSignInHandlers } from "../old-sign-in.rules.ts";
 import { refreshCalendar } from "../refresh-calendar.ts";
 import { ProblemPage } from "./problem.page.tsx";
 import { SessionEndedPage } from "./resend.page.tsx";
@@ -15,18 +16,19 @@ import { requestOf, type RouteEvent, type RouteMiddleware } from "./route-event.
 /** Returns the session cookie's value, or an empty string. */
 export const sessionCookieOf = ({ cookies }: ParsedRequest): string => cookies["session"] ?? "";
 
-/** Looks up the signed-in person and their seats. */
-export function loadSession(): RouteMiddleware {
+/** Looks up the signed-in person and their seats. Most handlers treat an old sign-in as a visitor. */
+export function loadSession(handlerName: string): RouteMiddleware {
   return {
     before: async (request) => {
-      const [viewer] = await Promise.all([
-        loadViewer(requestOf(request.event).cookies["session"]),
+      const [{ recent, old }] = await Promise.all([
+        loadSignIn(requestOf(request.event).cookies["session"]),
         loadSiteContact(request.event),
         refreshCalendar(),
       ]);
 
+      const viewer = oldSignInHandlers.has(handlerName) ? (recent ?? old) : recent;
       rememberViewer(request.event, viewer);
-      request.event = { ...request.event, viewer };
+      request.event = { ...request.event, viewer, oldSignInEmail: old?.person.email };
     },
   };
 }

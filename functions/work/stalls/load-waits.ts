@@ -89,7 +89,8 @@ export async function loadWaits<Item extends ListedNomination>(
 
 function loadInterruption(deps: WaitDeps, dossier: DossierRecord, { viewer, seats }: WaitOptions) {
   const { session, cluster } = dossier.vote ?? {};
-  const hidesTie = viewer && session && !maySeeSession(viewer, session, cluster ? [cluster] : []);
+  const hidesTie =
+    viewer && session && (viewer.hasOldSignIn ?? !maySeeSession(viewer, session, cluster ? [cluster] : []));
   return loadNamedInterruption(deps, dossier.nomination, findTurn({ ...dossier, hidesTie }, deps.clock.now()), seats);
 }
 

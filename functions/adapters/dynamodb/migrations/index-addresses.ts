@@ -12,7 +12,7 @@ const Row = z.object({
   waiting: MailRecord.shape.waiting.catch(undefined),
 });
 
-/** Web sessions are left out, because they expire within 12 hours. */
+/** Web sessions are left out, because those of that format expire within 12 hours. */
 const kinds = ["LINK#", "MAIL#"];
 
 /** An erasure finds the copies of an address by these keys. */

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { signOut } from "#functions/auth/sign-in/sign-out.ts";
 import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { aViewer, aPageRequest } from "#test/support/a-request.ts";
@@ -6,7 +6,10 @@ import { stubDeps } from "#test/support/stub-deps.ts";
 
 let endedSessions: string[];
 const { webSessions } = stubDeps({
-  webSessions: { end: (cookie) => Promise.resolve(void endedSessions.push(cookie)) },
+  webSessions: {
+    end: (cookie) => Promise.resolve(void endedSessions.push(cookie)),
+    endLongSignIns: () => Promise.resolve(),
+  },
 });
 
 beforeEach(() => {
@@ -35,6 +38,12 @@ describe("signing out", () => {
       headers: { location: "/" },
       cookies: [{ name: "session", value: "", maxAge: 0 }],
     });
+  });
+
+  it("ends this browser's session even if the search for the others fails", async () => {
+    vi.spyOn(webSessions, "endLongSignIns").mockRejectedValueOnce(new Error("The index is unavailable"));
+    await expect(postSignOut(createCsrfToken("mine"))).rejects.toThrow("The index is unavailable");
+    expect(endedSessions).toEqual(["mine"]);
   });
 
   it("is refused without a valid CSRF token", async () => {
