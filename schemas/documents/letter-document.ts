@@ -39,6 +39,8 @@ export const LetterDocument = z.object({
   recipients: z.array(longLine),
   /** The block in which the next level confirms the content by hand. It takes the recipients' place. */
   endorsement: z.object({ title: shortLine, hint: shortLine }).optional(),
+  /** The person whom a report is about, if she signs it by hand. She signs on the right, and her unit on the left. */
+  reporter: z.object({ title: shortLine, hint: shortLine, name: shortLine }).optional(),
   signature: z.object({
     instead: shortLine.optional(),
     title: shortLine,

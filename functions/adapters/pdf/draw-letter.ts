@@ -65,17 +65,20 @@ const layoutNumberedTable = ({ columns, rows }: NonNullable<LetterSection["table
 
 const left = { x: fullWidth.x, width: 70 * mm };
 const right = { x: fullWidth.x + 74 * mm, width: fullWidth.width - 74 * mm };
+const wideLeft = { x: fullWidth.x, width: 88 * mm };
+const narrowRight = { x: fullWidth.x + 90 * mm, width: fullWidth.width - 90 * mm };
 
-const layoutClosing = ({ endorsement, recipients, signature }: LetterDocument): LayoutBlock[] => [
-  {
-    ...sideBySide(
-      endorsement ? layoutSignature({ ...endorsement, name: "" }, left) : layoutRecipients(recipients, left),
-      layoutSignature(signature, right),
-    ),
-    gap: 14,
-    keep: true,
-  },
-];
+function layoutClosing({ endorsement, recipients, reporter, signature }: LetterDocument): LayoutBlock[] {
+  const layoutOthers = (box: HorizontalSpan) =>
+    endorsement ? layoutSignature({ ...endorsement, name: "" }, box) : layoutRecipients(recipients, box);
+  const rows = reporter
+    ? [
+        sideBySide(layoutSignature(signature, wideLeft), layoutSignature(reporter, narrowRight)),
+        stackBlocks(layoutOthers(fullWidth)),
+      ]
+    : [sideBySide(layoutOthers(left), layoutSignature(signature, right))];
+  return rows.map((row) => ({ ...row, gap: 14, keep: true }));
+}
 
 function layoutSignature(signature: LetterDocument["signature"], box: HorizontalSpan) {
   const hint = signature.hint ?? "";

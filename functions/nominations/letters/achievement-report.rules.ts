@@ -14,6 +14,7 @@ import {
   formatNomineeLine,
   type SubmissionDocumentInput,
   toLetterParagraphs,
+  wordNomineeLine,
 } from "./submission-letter.rules.ts";
 
 const messages = letterMessages.report;
@@ -23,7 +24,7 @@ export const outlineFor = ({ nomination, owner }: Pick<SubmissionDocumentInput, 
 
 /**
  * Builds the achievement report as the State's forms arrange it: parts I to III, and the submitting level's
- * confirmation beside the unit's signature.
+ * confirmation with the unit's signature.
  */
 export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDocument {
   const { nomination, season, owner, day } = facts;
@@ -35,6 +36,7 @@ export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDo
   const about = answered.filter(({ question }) => question.key === "about");
   const achievements = answered.filter((answer) => !about.includes(answer));
   const form = submissionLetterTemplates[owner.kind];
+  const isPerson = nomination.nominee.kind === "individual";
   return {
     issuer: [owner.name.toLocaleUpperCase("vi")],
     place: nomination.province,
@@ -42,10 +44,7 @@ export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDo
     subject: messages.subject(formatGrantPhrase({ award: nomination.award, year: season.year, day }, season.kind)),
     bases: [],
     parts: [
-      ...buildPart(messages.parts.situation, [
-        { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
-        ...about.map(toSection),
-      ]),
+      ...(isPerson ? buildBiography : buildSituation)(facts, about.map(toSection)),
       ...buildPart(messages.parts.achievements, [
         ...achievements.map(toSection),
         ...figuresSection(facts),
@@ -55,8 +54,26 @@ export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDo
     ],
     recipients: [],
     endorsement: messages.endorsement,
+    ...(isPerson && facts.isSignedByHand && { reporter: { ...messages.reporter, name: wordNomineeLine(facts).name } }),
     ...buildSignatureFields({ ...form, code: form.code.replace("TTr", "BC") }, facts.confirmed),
   };
+}
+
+const buildSituation = (facts: SubmissionDocumentInput, about: readonly LetterSection[]): LetterSection[] =>
+  buildPart(messages.parts.situation, [
+    { heading: messages.nominee, paragraphs: [formatNomineeLine(facts)] },
+    ...about,
+  ]);
+
+/** The system stores no more about a person than this. Only on paper can she fill in the rest. */
+function buildBiography(facts: SubmissionDocumentInput, career: readonly LetterSection[]): LetterSection[] {
+  const { name, about } = wordNomineeLine(facts);
+  const { biography } = messages;
+  const blanks = facts.isSignedByHand ? biography.blanks : [];
+  return [
+    { heading: messages.parts.biography, paragraphs: [biography.name(name), ...blanks, biography.post(about)] },
+    ...career,
+  ];
 }
 
 /** Numbers a part's sections. A single one stands directly under the part's heading. */

@@ -14,9 +14,21 @@ export const letterMessages = {
     figures: "Kết quả bằng số",
     parts: {
       situation: "I. SƠ LƯỢC ĐẶC ĐIỂM, TÌNH HÌNH",
+      biography: "I. SƠ LƯỢC LÝ LỊCH",
       achievements: "II. THÀNH TÍCH ĐẠT ĐƯỢC",
       earlier: "III. CÁC HÌNH THỨC ĐÃ ĐƯỢC KHEN THƯỞNG",
     },
+    biography: {
+      name: (name: string) => `Họ và tên: ${name}`,
+      post: (post: string) => `Chức vụ, đơn vị công tác: ${post}`,
+      blanks: [
+        `Ngày, tháng, năm sinh: ${"…".repeat(11)} Giới tính: ${"…".repeat(6)}`,
+        `Quê quán: ${"…".repeat(27)}`,
+        `Nơi thường trú: ${"…".repeat(25)}`,
+        `Trình độ chuyên môn, nghiệp vụ: ${"…".repeat(18)}`,
+      ],
+    },
+    reporter: { title: "NGƯỜI BÁO CÁO THÀNH TÍCH", hint: "(Ký, ghi rõ họ tên)" },
     endorsement: { title: "XÁC NHẬN CỦA CẤP TRÌNH KHEN", hint: "(Ký, ghi rõ họ tên, đóng dấu)" },
     points: (isBloc: boolean) => `Bảng tự chấm điểm theo thang điểm của ${isBloc ? "khối" : "cụm"}`,
     total: (points: number, most: number) => `Tổng số điểm: ${points} trên ${most}.`,

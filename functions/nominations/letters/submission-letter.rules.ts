@@ -31,8 +31,10 @@ export type SubmissionDocumentInput = {
   readonly day: LocalDate;
   /** Defaults to the catalogue. */
   readonly register?: LegalRegister;
-  /** The head's confirmation. Without it, the document is signed by hand. */
+  /** The head's confirmation. Without it, the signature is left blank. */
   readonly confirmed?: PrintedConfirmation | undefined;
+  /** Set for the copy that is signed by hand, and not for the preview of one that the head confirms. */
+  readonly isSignedByHand?: true;
 };
 
 const messages = letterMessages.submission;
@@ -106,14 +108,15 @@ function meritLines({ achievements, report }: Nomination): string[] {
 }
 
 /** Formats the nominee's name, position, unit and address as one line. */
-export function formatNomineeLine({
-  nomination: { allianceId, nominee, province },
-  owner,
-  alliance,
-}: Pick<SubmissionDocumentInput, "alliance" | "nomination" | "owner">): string {
-  const { name, about } = wordProvincialLine(nominee, owner, { id: allianceId, name: alliance, province });
+export function formatNomineeLine(facts: NomineeInput): string {
+  const { name, about } = wordNomineeLine(facts);
   return [name, about].filter(Boolean).join(", ");
 }
+
+type NomineeInput = Pick<SubmissionDocumentInput, "alliance" | "nomination" | "owner">;
+
+export const wordNomineeLine = ({ nomination: { allianceId, nominee, province }, owner, alliance }: NomineeInput) =>
+  wordProvincialLine(nominee, owner, { id: allianceId, name: alliance, province });
 
 /** Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty. */
 export function toLetterParagraphs(prose: string): string[] {

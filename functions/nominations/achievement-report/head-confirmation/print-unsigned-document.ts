@@ -18,7 +18,7 @@ export async function printUnsignedDocument(
     slot === "submission-letter" ? deps.nominations.listFiles(nomination.id) : [],
   ]);
   if (findMissingReportFields(facts, files).length > 0) return seeOther(routes.nominationReport(nomination.id));
-  const letter = buildSubmissionDocuments(facts)[slot];
+  const letter = buildSubmissionDocuments({ ...facts, isSignedByHand: true })[slot];
   const name = toFileSlug(`${letter.kind} ${nomination.nominee.name}`);
   return pdfReply(await deps.drawLetter(letter), `${name}.pdf`);
 }

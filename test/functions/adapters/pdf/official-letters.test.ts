@@ -11,6 +11,7 @@ import { longName } from "./sample-certificates.ts";
 import {
   sampleCooperative,
   returnNoticeInput,
+  samplePersonReport,
   sampleReport,
   sampleReturnNotice,
   sampleSubmission,
@@ -81,6 +82,35 @@ describe("the achievement report", () => {
     );
     expect(text).toContain("XÁC NHẬN CỦA CẤP TRÌNH");
     expect(text).not.toContain("MẪU");
+  });
+});
+
+describe("a person's achievement report", () => {
+  const confirmed = {
+    by: "A Khai",
+    email: "khai@htx.example",
+    at: "2022-10-04T02:00:00.000Z",
+    through: "session",
+  } as const;
+
+  it.each([{}, { confirmed }])("begins with her lý lịch, and has nothing for her to fill in: %o", async (copy) => {
+    const text = await textOf(samplePersonReport(copy));
+    expect(text).toMatch(
+      /I\. SƠ LƯỢC LÝ LỊCH Họ và tên: Lê Thị An Chức vụ, đơn vị công tác: Kế toán, HTX Pô Kô.*Quá trình công tác Làm kế toán từ 2015\. II\./u,
+    );
+    expect(text).not.toMatch(/NGƯỜI BÁO CÁO|ĐẶC ĐIỂM/u);
+  });
+
+  it("has blanks for signing by hand, with her unit on her left and the submitting level below", async () => {
+    const content = samplePersonReport({ isSignedByHand: true });
+    expect(await textOf(content)).toMatch(/năm sinh: …+ Giới tính: …+ Quê quán: …+ Nơi thường trú: …+ Trình độ/u);
+
+    const lines = renderPages(await drawLetter(content), 72).at(-1)!.lines;
+    const [unit, reporter, level] = ["NGƯỜI ĐẠI DIỆN", "NGƯỜI BÁO CÁO", "XÁC NHẬN CỦA CẤP"].map((title) =>
+      lines.find(({ text }) => text.includes(title))!,
+    );
+    expect(unit!.right).toBeLessThan(reporter!.left);
+    expect(level!.top).toBeGreaterThan(reporter!.top);
   });
 });
 

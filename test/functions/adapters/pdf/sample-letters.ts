@@ -65,6 +65,30 @@ export const sampleReport = (): LetterDocument =>
     }),
   );
 
+/** Builds a person's achievement report. Without `copy`, it is the preview that her unit's head reads. */
+export const samplePersonReport = (
+  copy: Pick<Parameters<typeof buildAchievementReport>[0], "confirmed" | "isSignedByHand"> = {},
+): LetterDocument =>
+  LetterDocument.parse(
+    buildAchievementReport({
+      nomination: {
+        ...draft,
+        award: "MERIT_CHAIR",
+        nominee: { kind: "individual", name: "Lê Thị An", position: "Kế toán", organisationId: sampleCooperative.id },
+        report: {
+          year: 2022,
+          texts: { about: "Làm kế toán từ 2015.", achievements: "Đưa sổ sách lên máy tính." },
+          figures: {},
+        },
+      },
+      season,
+      owner: sampleCooperative,
+      alliance: alliance.name,
+      day: "2022-10-03",
+      ...copy,
+    }),
+  );
+
 /** Builds the input of `buildReturnNotice` for the sample dossier returned at `stage`. */
 export const returnNoticeInput = (stage: StageName): Parameters<typeof buildReturnNotice>[0] => {
   const returned: StageRecord = {
