@@ -176,7 +176,7 @@ it.each([
   expect(await findPageProblems(page)).toEqual([]);
 });
 
-it("unfolds a nominee's dossier inside the ballot on a phone, and opens its papers at full width", async () => {
+it("unfolds a nominee's dossier inside the ballot on a phone, and opens its report with a second tap", async () => {
   await using visit = await openBrowserPage(browser, url);
   const { page } = visit;
   await page.goto(links.ballot);
@@ -184,7 +184,6 @@ it("unfolds a nominee's dossier inside the ballot on a phone, and opens its pape
   const nominee = page.getByRole("region", { name: "Liên minh HTX tỉnh Đắk Lắk" });
   await nominee.locator("summary").click();
   const fold = wordFold(nominee.frameLocator("iframe"));
-  await fold.locator("summary").click();
   const opened = page.context().waitForEvent("page");
   await fold.locator(".viewer a[target=_blank]").click();
   expect(await fold.locator("iframe").count()).toBe(0);

@@ -11,7 +11,7 @@ export const assetPaths = {
   passkey: "/assets/passkey.4afd56fb0160.js",
   pending: "/assets/pending.ba35960d02ff.js",
   points: "/assets/points.428b4c7d93a1.js",
-  viewer: "/assets/viewer.270d2d66e94b.js",
+  viewer: "/assets/viewer.eb3ba5b03964.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",
   regularVietnamese: "/assets/regular-vietnamese.dc085e2fba34.woff2",
   regularLatin: "/assets/regular-latin.03d1b589cff1.woff2",

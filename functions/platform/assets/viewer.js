@@ -1,5 +1,7 @@
 /* Loads each document into its frame once it is visible: at once, or when its fold is opened. */
 (() => {
+  // The window's width, because a frame on a wide screen can be narrow too.
+  const isPhone = () => top.innerWidth < 960;
   const loadVisible = () => {
     for (const viewer of document.querySelectorAll(".viewer[data-src]")) {
       if (viewer.closest("details:not([open])")) continue;
@@ -8,7 +10,7 @@
       if (!viewer.offsetParent) continue;
       // On a phone, a frame inside a frame is too narrow to read.
       const link = viewer.querySelector("[data-new-page]");
-      if (link && frameElement && top.innerWidth < 960) {
+      if (link && frameElement && isPhone()) {
         Object.assign(link, { target: "_blank", textContent: link.dataset.newPage });
         viewer.querySelector("iframe")?.remove();
         continue;
@@ -23,6 +25,7 @@
   // From this width, the stylesheet sets documents beside the answer.
   if (matchMedia("(min-width: 60rem)").matches)
     document.querySelector("[data-opens-when-wide]")?.setAttribute("open", "");
+  if (isPhone()) document.querySelector("[data-opens-when-narrow]")?.setAttribute("open", "");
   document.addEventListener("toggle", loadVisible, true);
   loadVisible();
 

@@ -28,7 +28,7 @@ type FilesProps = {
 type Props = FilesProps & {
   /** The typed report. */
   readonly achievements: string;
-  /** A wide screen unfolds the uploaded report. */
+  /** A wide screen unfolds the uploaded report, beside a form. Without this, a phone does. */
   readonly opensReport: boolean;
 };
 
@@ -50,6 +50,7 @@ export function DocumentFolds({ achievements, files, at, opensReport }: Props) {
       files={files.filter((file) => file.slot === slot)}
       at={at}
       opensWhenWide={opensReport && slot === reportSlot}
+      opensWhenNarrow={!opensReport && slot === reportSlot}
     />
   );
   return (
@@ -69,9 +70,13 @@ function findReportSlot(files: readonly AcceptedFile[], achievements: string): S
   return report?.confirmed && achievements !== "" ? undefined : report?.slot;
 }
 
-type FoldProps = FilesProps & { readonly title: string; readonly opensWhenWide: boolean };
+type FoldProps = FilesProps & {
+  readonly title: string;
+  readonly opensWhenWide: boolean;
+  readonly opensWhenNarrow: boolean;
+};
 
-function DocumentFold({ title, files, at, opensWhenWide }: FoldProps) {
+function DocumentFold({ title, files, at, opensWhenWide, opensWhenNarrow }: FoldProps) {
   const { language } = usePageContext();
   if (files.length === 0) return null;
 
@@ -93,10 +98,15 @@ function DocumentFold({ title, files, at, opensWhenWide }: FoldProps) {
       )}
     </FileRow>
   ));
-  // Each visible file costs a request, so a fold that opens by itself shows only its first.
+  // Each visible file costs a request, so a fold that opens by itself shows only its first. A phone opens none with several.
   const shownCount = opensWhenWide ? 1 : rows.length;
   return (
-    <Fold title={title} result={describeFiles(files, language)} opensWhenWide={opensWhenWide}>
+    <Fold
+      title={title}
+      result={describeFiles(files, language)}
+      opensWhenWide={opensWhenWide}
+      opensWhenNarrow={opensWhenNarrow && files.length === 1}
+    >
       <FileList>{rows.slice(0, shownCount)}</FileList>
       {rows.length > shownCount && (
         <details>

@@ -57,6 +57,17 @@ it.each(["achievement-report", "whole-dossier"] as const)("opens only the first 
   expect(report.querySelector("details")?.querySelectorAll(".viewer")).toHaveLength(2);
 });
 
-it("opens no file by itself for a voter or the signer", () => {
+it.each([
+  { slots: ["achievement-report"], opensReport: false, opens: true },
+  { slots: ["whole-dossier"], opensReport: false, opens: true },
+  { slots: ["achievement-report", "achievement-report"], opensReport: false, opens: false },
+  { slots: ["minutes"], opensReport: false, opens: false },
+  { slots: ["achievement-report"], opensReport: true, opens: false },
+] as const)("unfolds $slots on a phone (beside a form: $opensReport): $opens", ({ slots, opensReport, opens }) => {
+  const page = render({ files: filesIn(...slots), opensReport });
+  expect(page.querySelector("[data-opens-when-narrow]") !== null).toBe(opens);
+});
+
+it("opens no file by itself on a voter's or the signer's wide screen", () => {
   expect(render({ files: filesIn("achievement-report") }).querySelector("[data-opens-when-wide]")).toBeNull();
 });
