@@ -19,7 +19,6 @@ export const dossierMessages = defineMessages({
     season: "Đợt xét",
     organisation: "Đơn vị đề nghị",
     change: "Sửa",
-    empty: "Chưa điền",
     states: {
       done: "Đã đủ",
       missing: "Còn thiếu",
@@ -31,6 +30,7 @@ export const dossierMessages = defineMessages({
     },
     checking: "Đang kiểm tra",
     details: "Nội dung đề nghị",
+    editNominee: { individual: "Sửa họ tên, chức vụ", collective: "Sửa tên tập thể" },
     returnReasons: "Lý do trả lại",
     back: "Quay lại hồ sơ",
     none: "Không có",
@@ -47,7 +47,6 @@ export const dossierMessages = defineMessages({
     season: "Season",
     organisation: "Nominated by",
     change: "Change",
-    empty: "Not filled in",
     states: {
       done: "Complete",
       missing: "Missing",
@@ -59,6 +58,7 @@ export const dossierMessages = defineMessages({
     },
     checking: "Being checked",
     details: "Text of the nomination",
+    editNominee: { individual: "Correct the name or position", collective: "Correct the collective’s name" },
     returnReasons: "Reasons for the return",
     back: "Back to the dossier",
     none: "None",

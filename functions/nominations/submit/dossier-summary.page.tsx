@@ -1,11 +1,10 @@
 import { HeicNote } from "#functions/platform/components/documents/heic-note.tsx";
 import { SummaryList, type SummaryRow } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { Organisation, Season } from "#schemas/registry/registry.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
@@ -13,13 +12,7 @@ import { detailFieldUrl, meritEditPath } from "../achievement-report/parts.rules
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { type Checklist, type DossierGap, type SlotEntry, slotEditPath } from "../dossier/checklist.rules.ts";
 import { dossierMessages, detailFieldLabel, gapLabel } from "../dossier/dossier.messages.ts";
-import {
-  type DetailField,
-  getNominationDetails,
-  allowsOnlyTypoInName,
-  editableFields,
-} from "../dossier/editing.rules.ts";
-import { meritRows } from "../dossier/view/merit.page.tsx";
+import { type DetailField, getNominationDetails } from "../dossier/editing.rules.ts";
 import { scoreMessages } from "../scores/scores.messages.ts";
 import { sumScoreColumn } from "../scores/scores.rules.ts";
 import { submitMessages } from "./submit.messages.ts";
@@ -27,37 +20,47 @@ import { submitMessages } from "./submit.messages.ts";
 type Props = {
   readonly nomination: Nomination;
   readonly season: Season;
-  readonly owner: Organisation;
   readonly list: Checklist;
   readonly uploadStatus: UploadStatus;
 };
 
-/** Renders the whole dossier for a final check, with a link to change each item. */
+/** Renders what the page's caption and printed line leave out, with a link to change each item. */
 export function DossierSummary(props: Props) {
   const { language } = usePageContext();
-  const { nomination, season, owner, list } = props;
-  const messages = dossierMessages[language];
+  const { nomination, season, list, uploadStatus } = props;
+  const isUnsaid = (field: DetailField) =>
+    field === "earlierAwards" || (field === "achievements" && !hasOnlyMeritLine(nomination));
   return (
     <>
-      <h2>{submitMessages[language].text}</h2>
+      <h2>{submitMessages[language].summary}</h2>
       <SummaryList
         rows={[
-          { label: messages.award, value: getAward(nomination.award).name[language] },
-          { label: messages.season, value: season.name },
-          { label: messages.organisation, value: owner.name },
-          ...list.texts
-            .filter(({ field }) => field !== "achievements" || !hasOnlyMeritLine(nomination))
-            .map(({ field, required }) => textRow(props, field, required)),
-          ...meritRows(nomination.merit, language).map((row) => ({
-            ...row,
-            change: { href: meritEditPath(nomination.id), label: messages.change },
-          })),
+          { label: dossierMessages[language].season, value: season.name },
+          ...list.texts.filter(({ field }) => isUnsaid(field)).map(({ field }) => textRow(props, field)),
+          ...list.slots.filter((entry) => !isUnused(entry, uploadStatus)).map((entry) => slotRow(props, entry)),
         ]}
       />
-      <h2>{submitMessages[language].files}</h2>
-      <SummaryList rows={list.slots.map((entry) => slotRow(props, entry))} />
     </>
   );
+}
+
+/** Links to the forms that change the printed line. */
+export function PrintedLineLinks({ nomination }: Pick<Props, "nomination">) {
+  const { language } = usePageContext();
+  const { id, nominee, merit } = nomination;
+  return (
+    <div class="file-acts">
+      <a href={detailFieldUrl(id, "nomineeName")}>{dossierMessages[language].editNominee[nominee.kind]}</a>
+      {merit !== undefined && <a href={meritEditPath(id)}>{submitMessages[language].changeMerit}</a>}
+    </div>
+  );
+}
+
+/** An optional paper of which nothing was sent, and for which nobody has asked. */
+function isUnused({ slot, required, filled, refused, reasons, state }: SlotEntry, { pending }: UploadStatus): boolean {
+  const wasSent = filled || refused.length > 0 || pending.some((upload) => upload.slot === slot);
+  const isRequested = reasons.length > 0 || state === "asked";
+  return !required && !wasSent && !isRequested;
 }
 
 /** Links to where a gap is filled. The merit line is the least that fills the achievements. */
@@ -69,18 +72,14 @@ export function GapLink({ nomination, gap }: { readonly nomination: Nomination; 
   return <a href={href}>{gapLabel(gap, nomination, language)}</a>;
 }
 
-function textRow({ nomination }: Props, field: DetailField, required: boolean): SummaryRow {
+function textRow({ nomination }: Props, field: DetailField): SummaryRow {
   const { language } = usePageContext();
   const messages = dossierMessages[language];
   const value = getNominationDetails(nomination)[field];
-  const empty = required ? messages.empty : messages.none;
   return {
     label: detailFieldLabel(field, nomination.nominee, language),
-    value: value === "" ? <span class="muted">{empty}</span> : value,
-    ...((editableFields(nomination).includes(field) ||
-      (field === "nomineeName" && allowsOnlyTypoInName(nomination))) && {
-      change: { href: detailFieldUrl(nomination.id, field), label: messages.change },
-    }),
+    value: value === "" ? <span class="muted">{messages.none}</span> : value,
+    change: { href: detailFieldUrl(nomination.id, field), label: messages.change },
   };
 }
 

@@ -26,7 +26,7 @@ import { DoubtNotice, ReturnReasonsNotice } from "../dossier/view/dossier-parts.
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
 import { DuplicateNotice } from "../eligibility/warnings.page.tsx";
-import { DossierSummary, GapLink } from "./dossier-summary.page.tsx";
+import { DossierSummary, GapLink, PrintedLineLinks } from "./dossier-summary.page.tsx";
 import { InformNominee } from "./inform-nominee.page.tsx";
 import { PrintedLines } from "./printed-lines.page.tsx";
 import type { PrintedLine } from "./printed-lines.rules.ts";
@@ -63,6 +63,7 @@ export function SubmitNominationPage(props: Props) {
   const { nomination, obstacles, doubts, list, changed, declaration } = props;
   const messages = submitMessages[language];
   const title = nomination.dossierVersion > 0 ? messages.titleAgain : messages.title;
+  const { name, namesake } = nomination.nominee;
   const filesUrl = routes.nominationFiles(nomination.id);
 
   const { pending } = props.uploadStatus;
@@ -98,7 +99,7 @@ export function SubmitNominationPage(props: Props) {
       <Obstacles obstacles={obstacles.filter(({ kind }) => kind !== "duplicate")} unitId={nomination.ownerId} />
       <PageHead
         title={title}
-        caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
+        caption={`${labelNominee({ name, position: namesake })} · ${shortAwardName(nomination.award)[language]}`}
         lead={messages.lead}
       />
       <ReturnReasonsNotice reasons={list.voteReasons} />
@@ -109,7 +110,9 @@ export function SubmitNominationPage(props: Props) {
       )}
       <UnaddressedReasons list={list} />
       <DoubtNotice doubts={doubts} />
-      <PrintedLines lines={props.printedLines} owner={props.owner} />
+      <PrintedLines lines={props.printedLines} owner={props.owner}>
+        <PrintedLineLinks nomination={nomination} />
+      </PrintedLines>
       <DossierSummary {...props} />
       {nomination.nominee.kind === "individual" && <InformNominee />}
       {isReady ? <SubmitStep {...props} /> : <NotReadyLinks {...props} awaitsCheck={awaitsCheck} />}

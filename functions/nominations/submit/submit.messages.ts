@@ -26,7 +26,8 @@ export const submitMessages = defineMessages({
         "Với người ngoài Liên minh, hãy ghi nơi công tác và tỉnh sau chức vụ, để tên Liên minh không bị in kèm.",
     },
     text: "Nội dung đề nghị",
-    files: "Giấy tờ",
+    summary: "Nội dung và giấy tờ",
+    changeMerit: "Sửa câu thành tích",
     noFile: "Chưa có",
     inform: {
       before: "Đơn vị hãy báo cho người được đề nghị biết về hồ sơ của họ, và gửi họ",
@@ -82,7 +83,8 @@ export const submitMessages = defineMessages({
         "For somebody outside the alliance, add the employer and province to the post, so that the alliance’s name is left out.",
     },
     text: "Text of the nomination",
-    files: "Documents",
+    summary: "Text and documents",
+    changeMerit: "Change the merit line",
     noFile: "None yet",
     inform: {
       before: "Tell each nominated person about their dossier, and send them the",

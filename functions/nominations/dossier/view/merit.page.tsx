@@ -9,7 +9,3 @@ export const meritErrors = (merit: string, language: Language): FieldError[] =>
   isMeritTooLong(merit)
     ? [{ field: "merit", message: meritMessages[language].tooLong(maxMeritChars, merit.length) }]
     : unprintableErrors([["merit", merit]], language);
-
-/** Returns the summary list row for a merit line, or none if there is no line. */
-export const meritRows = (merit: string | undefined, language: Language) =>
-  merit === undefined ? [] : [{ label: meritMessages[language].label, value: merit }];

@@ -37,8 +37,7 @@ describe("the page of a draft", () => {
     const saved = await ask("details", { form: { part: "merit", seen, merit } });
     expect(saved.location).toBe(`${path}/submit`);
     const check = await ask("submit");
-    const summary = check.html.replace(/<section aria-labelledby="printed">.*?<\/section>/su, "");
-    expect(summary.split(merit)).toHaveLength(2);
+    expect(check.text.split(merit)).toHaveLength(2);
     await ask("submit", { form: { seen: check.hidden("seen") } });
     expect(await read()).toMatchObject({ state: "in-stage", merit, achievements: merit });
   });
