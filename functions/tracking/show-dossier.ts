@@ -7,6 +7,7 @@ import { loadUploadStatus } from "#functions/nominations/documents/pending/pendi
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
+import { findNextNomination, type NextNomination } from "#functions/nominations/start/next-nomination.rules.ts";
 import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -25,6 +26,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { showDraft } from "./draft/show-draft.ts";
 import { loadPastMails, loadStatusOf } from "./load-status.ts";
 import { ShowNominationPage } from "./show-nomination.page.tsx";
@@ -110,6 +112,8 @@ async function loadView(
     desk: findDeskSeat(viewer) !== undefined,
     reviewer: findViewerSeat(viewer, ["reviewer"], nomination.allianceId) !== undefined,
   };
+  const notice = parseNotice(query.get("said"));
+  const hasJustSubmitted = isOfficer && notice === "submitted" && nomination.state === "in-stage";
 
   return {
     ...status,
@@ -124,9 +128,18 @@ async function loadView(
     mails,
     is,
     takeOver: isWriter ? undefined : await loadTakeOver(deps, viewer, stored, status),
-    notice: parseNotice(query.get("said")),
+    notice,
+    nextNomination: hasJustSubmitted ? await loadNextNomination(deps, status) : undefined,
     remindedBefore: is.desk ? await loadRemindersFromQuery(deps, query) : undefined,
   };
+}
+
+async function loadNextNomination(
+  { clock, registry }: DossierDeps,
+  { nomination, season }: NominationStatus,
+): Promise<NextNomination | undefined> {
+  const campaign = season.campaignId === undefined ? undefined : await registry.findCampaign(season.campaignId);
+  return findNextNomination({ season, campaign }, nomination.award, toLocalDate(clock.now()));
 }
 
 function countUnitAwardees(decision: Decision | undefined, { nominee: { organisationId } }: Nomination): number {

@@ -65,7 +65,7 @@ export function StatusSummary(view: NominationView) {
 }
 
 /** Reports the action that led to this page. */
-export function ActionNotice({ notice }: NominationView) {
+export function ActionNotice({ notice, nextNomination }: NominationView) {
   const { language } = usePageContext();
   if (!notice) return null;
   const { title, next } = {
@@ -75,6 +75,11 @@ export function ActionNotice({ notice }: NominationView) {
   return (
     <Notice kind={warningNotices.has(notice) ? "warning" : "done"} title={title}>
       <p>{next}</p>
+      {nextNomination && (
+        <p class="action">
+          <a href={nextNomination.href}>{nominationMessages[language].nextNomination[nextNomination.kind]}</a>
+        </p>
+      )}
     </Notice>
   );
 }

@@ -4,6 +4,7 @@ import type { AnsweredObjection } from "#functions/nominations/dossier/objection
 import type { NominationObstacle } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import type { OfficeConsultation } from "#functions/nominations/questions/offices.rules.ts";
 import { awaitsAnswer, type Question } from "#functions/nominations/questions/questions.rules.ts";
+import type { NextNomination } from "#functions/nominations/start/next-nomination.rules.ts";
 import type { SubmitAttemptNotice } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
@@ -110,6 +111,8 @@ export type NominationView = NominationStatus & {
   /** Set if the viewer may take it over from its writer. */
   readonly takeOver?: { readonly lacksAppraiser: boolean } | undefined;
   readonly notice: NominationNotice | undefined;
+  /** Set for the unit's officer just after a submission. */
+  readonly nextNomination?: NextNomination | undefined;
   /** Reminders already sent today to the people whom the desk just tried to remind. */
   readonly remindedBefore: readonly MailRecord[] | undefined;
 };

@@ -225,6 +225,7 @@ export const NominationSummary = Nomination.pick({
   nominee: true,
   correctedName: true,
   state: true,
+  dossierVersion: true,
   ending: true,
   blocResult: true,
   grantorAnswer: true,

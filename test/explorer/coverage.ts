@@ -1,3 +1,4 @@
+import { reusableSlots } from "#functions/nominations/documents/reuse/reuse.rules.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import type { Reply } from "#infra/local/host/gateway/reply.ts";
 import { allRoutes, withoutTokens } from "./world/routes.ts";
@@ -22,6 +23,7 @@ export function createCoverage() {
   const work = new Set<string>();
   const disturbances = new Set<string>();
   const usedWays = new Set<string>();
+  const reusedSlots = new Set<string>();
   const keysOf = (method: string) => allRoutes.filter((route) => route.method === method).map(({ key }) => key);
   return {
     countAnswer: (key: string, { status, headers }: Reply) => {
@@ -33,6 +35,7 @@ export function createCoverage() {
     noteWork: (kind: string) => work.add(kind),
     noteDisturbance: (name: string) => disturbances.add(name),
     noteWayBack: (name: (typeof waysBack)[number]) => usedWays.add(name),
+    noteReuse: (slot: string) => reusedSlots.add(slot),
     noteSighting: (route: string, sighting: Sighting) => {
       if (withoutTokens(sighting.path) !== sighting.path) return;
       const others = (sightings.get(route) ?? []).filter(({ path }) => path !== sighting.path);
@@ -45,6 +48,7 @@ export function createCoverage() {
       work: split(Object.keys(workLabels.vi), (kind) => work.has(kind)),
       disturbances: split(disturbanceNames, (name) => disturbances.has(name)),
       waysBack: split(waysBack, (name) => usedWays.has(name)),
+      reusedPapers: split(reusableSlots, (slot) => reusedSlots.has(slot)),
       /** The statuses of the routes that only ever refused. */
       refused: Object.fromEntries(
         [...refusals].filter(([key]) => !successes.has(key)).map(([key, set]) => [key, [...set]]),

@@ -13,7 +13,7 @@ export const formatSteps = (played: readonly PlayedStep[]): string[] =>
 export const formatFailure = ({ invariant, detail, episode }: Found): string =>
   `FAILED${episode === undefined ? "" : ` in episode ${episode}`}, “${invariant}”: ${detail}`;
 
-export function formatReach({ post, get, work, disturbances, waysBack, refused }: RunResult): string[] {
+export function formatReach({ post, get, work, disturbances, waysBack, reusedPapers, refused }: RunResult): string[] {
   const count = (name: string, { reached, missed }: Reach) =>
     `${name}: ${reached.length} of ${reached.length + missed.length} reached`;
   const why = (key: string) => (refused[key] ? `answered only ${refused[key].join(", ")}` : "never sent");
@@ -29,5 +29,6 @@ export function formatReach({ post, get, work, disturbances, waysBack, refused }
     `  missed ${disturbances.missed.join(", ") || "none"}`,
     count("Ways back", waysBack),
     `  reached ${waysBack.reached.join(", ") || "none"}`,
+    count("Reused papers", reusedPapers),
   ];
 }

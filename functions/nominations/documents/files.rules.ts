@@ -19,7 +19,7 @@ export const addCheckedFile = (
   events: [{ ...toFileEvent(file), at: file.receivedAt, actor: { kind: "system" } }],
 });
 
-function toFileEvent(file: DossierFile): EventContent {
+export function toFileEvent(file: DossierFile): EventContent {
   const facts = { slot: file.slot, name: file.name, file: file.id };
   return file.state === "accepted"
     ? { kind: "file-accepted", facts: { ...facts, sha256: file.sha256 } }

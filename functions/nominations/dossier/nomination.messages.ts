@@ -108,6 +108,10 @@ export const nominationMessages = defineMessages({
       affiliated:
         "Ông/bà không xác nhận được hồ sơ này, vì tài khoản của ông/bà có liên quan tới người lập giúp (chẳng hạn người đó đã sửa địa chỉ thư của ông/bà). Hãy nhờ cán bộ khác của đơn vị xác nhận, hoặc rút đề nghị này và tự lập hồ sơ mới.",
     },
+    nextNomination: {
+      sameAward: "Đề nghị thêm, cùng hình thức khen thưởng này",
+      otherAward: "Đề nghị khen thưởng khác",
+    },
     said: {
       submitted: {
         title: "Đã nộp hồ sơ",
@@ -263,6 +267,7 @@ export const nominationMessages = defineMessages({
       affiliated:
         "You cannot confirm this dossier, because your account is affiliated with its writer, who may have changed your address. Ask another officer of the unit to confirm it, or withdraw it and write a new one yourself.",
     },
+    nextNomination: { sameAward: "Nominate another for the same award", otherAward: "Nominate for another award" },
     said: {
       submitted: { title: "The dossier was submitted", next: "You will get a confirmation email." },
       withdrawn: {

@@ -3,6 +3,7 @@ import { findIndependentWriter } from "#functions/nominations/achievement-report
 import { editFile } from "#functions/nominations/documents/edit-file.ts";
 import { fileEditRedirectSuffix } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { reusePaper } from "#functions/nominations/documents/reuse/reuse-paper.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -30,13 +31,15 @@ const dependencies = [
   providers.uploadInbox,
 ];
 
-/** Shows the draft's page, also for a returned dossier. A POST removes, moves or turns a file. */
+/** Shows the draft's page, also for a returned dossier. A POST removes, moves or turns a file, or reuses a paper. */
 export async function collectFiles(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   if (!isEditable(nomination)) return seeOther(`${routes.nomination(nomination.id)}?said=sealed`);
+  if (request.method === "POST" && request.form.has("reuse")) return reusePaper(deps, request, nomination);
+
   await discardUpload(deps, nomination.id, request.form);
   return request.method === "POST" ? applyEdit(deps, request, nomination, seat) : showFiles(deps, request, nomination);
 }

@@ -1,6 +1,8 @@
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { SlotRow } from "#functions/nominations/documents/checklist-row.page.tsx";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
+import { ReuseForm } from "#functions/nominations/documents/reuse/reuse.page.tsx";
+import type { ReuseOffer } from "#functions/nominations/documents/reuse/reuse.rules.ts";
 import type { RowState } from "#functions/nominations/documents/rows.rules.ts";
 import { SlotFiles } from "#functions/nominations/documents/slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "#functions/nominations/documents/slot-uploads.page.tsx";
@@ -25,6 +27,7 @@ export type DraftDocumentsProps = NominationView & {
   readonly uploadStatus: UploadStatus;
   readonly received: readonly DossierFile[];
   readonly openSlot: Slot | undefined;
+  readonly reuseOffers: readonly ReuseOffer[];
 };
 
 type Props = DraftDocumentsProps & {
@@ -41,6 +44,7 @@ export function DraftSlot(props: Props) {
   const { whole } = writingMessages[language];
   const isScored = props.checklist.slots.some((one) => one.byScale);
   const uploadUrl = routes.nominationFiles(nomination.id);
+  const offer = props.reuseOffers.find((one) => one.slot === slot);
   return (
     <SlotRow entry={entry} state={state} summary={formatPoints(props, language)} isOpen={slot === openSlot}>
       {slot === "whole-dossier" && (
@@ -48,6 +52,7 @@ export function DraftSlot(props: Props) {
       )}
       {entry.isCovered && <p class="hint">{whole.covered}</p>}
       <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={selectForms(props)} received={received} />
+      {offer && !props.uploadStatus.refresh && <ReuseForm nomination={nomination} offer={offer} />}
       {byScale ? <Points {...props} /> : <WaysToFill {...props} />}
     </SlotRow>
   );

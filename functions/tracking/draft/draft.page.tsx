@@ -5,7 +5,9 @@ import { writingMessages } from "#functions/nominations/achievement-report/writi
 import { ChecklistCard, ChecklistRow, RowGroup } from "#functions/nominations/documents/checklist-row.page.tsx";
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
+import { ReuseRefusedNotice } from "#functions/nominations/documents/reuse/reuse.page.tsx";
 import { countMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
+import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { ReturnReasonsNotice } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
@@ -47,6 +49,7 @@ type Props = DraftDocumentsProps &
     readonly fullGroup: FullGroup | undefined;
     readonly heldAward: HeldAward | undefined;
     readonly removed: boolean;
+    readonly isReuseRefused: boolean;
   };
 
 /** The page on which a draft is completed, or a returned dossier is corrected. */
@@ -59,6 +62,7 @@ export function DraftPage(props: Props) {
       {props.press && <TimelyAttemptNotice {...props.press} />}
       <PendingUploads status={uploadStatus} action={routes.nominationFiles(nomination.id)} />
       {props.removed && <Notice kind="done" title={filesMessages[language].removed} takesFocus />}
+      {props.isReuseRefused && <ReuseRefusedNotice />}
       <PageHead
         title={nomination.nominee.name}
         caption={withReference(`${shortAwardName(nomination.award)[language]} · ${season.name}`, nomination, language)}
@@ -143,7 +147,7 @@ function DraftChecklist(props: Props) {
         {!isSettled(props) && (
           <p class="action">
             <a href={detailFieldUrl(nomination.id, "nomineeName")}>
-              {draftMessages[language].editNominee[nomination.nominee.kind]}
+              {dossierMessages[language].editNominee[nomination.nominee.kind]}
             </a>
           </p>
         )}

@@ -1,5 +1,6 @@
 import { editMeritForm } from "#functions/nominations/achievement-report/part-form.rules.ts";
 import { serializeStoredPart } from "#functions/nominations/achievement-report/stored-part.rules.ts";
+import { loadReuseOffers } from "#functions/nominations/documents/reuse/load-reuse-offers.ts";
 import { prepareUploads } from "#functions/nominations/documents/show-upload-page.ts";
 import {
   loadLatestNominations,
@@ -38,7 +39,11 @@ export async function showDraft(
     loadLatestNominations(deps, season, owner.id),
     findFullGroup(deps, nomination),
   ]);
-  const others = await loadOtherDossiers(deps, nomination, owner, listed);
+  const { pending } = uploads.uploadStatus;
+  const [others, reuseOffers] = await Promise.all([
+    loadOtherDossiers(deps, nomination, owner, listed),
+    view.is.writer ? [] : loadReuseOffers(deps, { nomination, files, pending }, listed),
+  ]);
   const [first, heldAward] = await Promise.all([findFirstDossier(deps, view, others), findHeldAward(deps, view)]);
   return htmlReply(pageContext, DraftPage, {
     ...view,
@@ -46,10 +51,12 @@ export async function showDraft(
     fullGroup,
     heldAward,
     first,
+    reuseOffers,
     namesake: findNamesakeDossier(nomination, listed),
     removed: query.get("said") === "removed",
+    isReuseRefused: query.get("said") === "notReused",
     meritForm: editMeritForm(pageContext.language, nomination),
     seen: deps.hasher(serializeStoredPart("merit", nomination, season.year)),
-    dossierDigest: digestSeen(deps.hasher, nomination, { files, events, pending: uploads.uploadStatus.pending }),
+    dossierDigest: digestSeen(deps.hasher, nomination, { files, events, pending }),
   });
 }

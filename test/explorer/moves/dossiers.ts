@@ -6,6 +6,7 @@ import { byId } from "../chooser.ts";
 import { describePerson, findPerson, currentRoles } from "../world/directory.ts";
 import { type World } from "../world/world.ts";
 import type { Play } from "./play.ts";
+import { reusePapers } from "./reuse.ts";
 import type { Move } from "./step.ts";
 import { uploadInHaste } from "./uploads.ts";
 import { walk } from "./walk.ts";
@@ -116,7 +117,8 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   // A draft that has no letter yet can have the product write one, which the unit's head confirms.
   const papers = getAward(award).required.filter((slot) => isSubmitted || slot !== "submission-letter");
   const isOneScan = writer !== undefined && play.chooser.chance("one scan", 0.7);
-  const slots = isOneScan ? (["whole-dossier"] as const) : papers;
+  const reused = await reusePapers(play, browser, id, papers);
+  const slots = isOneScan ? (["whole-dossier"] as const) : papers.filter((slot) => !reused.includes(slot));
   const files = await Promise.all(
     slots.map(async (slot) => {
       const isReturned = returnReasons.some((reason) => (isOneScan ? reason.slot : reason.slot === slot));

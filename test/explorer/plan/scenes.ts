@@ -321,6 +321,19 @@ const blockedDecisionScene: Scene = (world, chooser) => {
   ];
 };
 
+/** A unit nominates three people, so that the later dossiers can reuse the papers of the first. */
+const colleaguesScene: Scene = (world, chooser) => {
+  const { season, units, reviewer } = pickProvince(world, chooser, "MERIT_PROVINCE");
+  const nominated = ["first", "second", "third"].map((which): Move => ({
+    move: "nominate",
+    unit: units[0]?.id ?? "",
+    season,
+    award: "MERIT_PROVINCE",
+    person: inventName(chooser, which),
+  }));
+  return [nominated, [task(reviewer, "review")]];
+};
+
 const scenes: Record<string, Scene> = {
   preparation: preparationScene,
   everySeason: everySeasonScene,
@@ -366,6 +379,7 @@ const scenes: Record<string, Scene> = {
   closingNight: closingNightScene,
   duplicate: duplicateScene,
   blockedDecision: blockedDecisionScene,
+  colleagues: colleaguesScene,
 };
 export const sceneNames = Object.keys(scenes);
 

@@ -1,8 +1,9 @@
 // @module-tag premerge
 
-import { it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { showDossier } from "#functions/tracking/show-dossier.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
+import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
@@ -28,4 +29,23 @@ it("reads a dossier's concerns afresh within the read budget", async () => {
     return [who, () => showDossier(stores, request)] as const;
   });
   await expectFewReads(deps, meter, Object.fromEntries(pages));
+});
+
+it("offers a draft another dossier's letter, and the next nomination, within the read budget", async () => {
+  const meter = inProcessReadMeter();
+  const deps = await deskFixture(undefined, meter.through);
+  onTestFinished(() => deps.close());
+  const person = (name: string) => ({ kind: "individual", name, organisationId: "htx-po-ko" }) as const;
+  await deps.nominate(1, { nominee: person("Lê An") });
+  await deps.nominate(2, { nominee: person("Lê Bình"), award: "MEDAL_COOP" });
+  const draft = { id: anId("n", 3), seasonId: "dot-xuat", award: "MERIT_BCH", nominee: person("Lê An") } as const;
+  await deps.nominations.save({ after: aDraft({ ...draft, createdAt: deps.clock.now() }), events: [] });
+
+  const stores = { ...deps, ...realStores(deps.clock) };
+  const show = (id: string, query = "") =>
+    showDossier(stores, aSignedInRequest(signedInAs("hoa"), { params: { id }, query: new URLSearchParams(query) }));
+  const pages = { draft: () => show(draft.id), submitted: () => show(anId("n", 1), "said=submitted") };
+  expect((await pages.draft()).body).toContain("dùng lại tờ trình");
+  expect((await pages.submitted()).body).toContain("Đề nghị thêm");
+  await expectFewReads(deps, meter, pages);
 });
