@@ -5,13 +5,13 @@ import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { recordMetric, reportFailure } from "#functions/platform/report-failure.ts";
 import { step } from "#functions/serving/step.ts";
-import { cutOffOutages, listOutages } from "#functions/votes/session/manage/downtime.rules.ts";
+import { cutOffOutages, listOutages, sumOutageSeconds } from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
 import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
-import { type SilentVote, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
+import { type Outage, type SilentVote, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { recordLostWork } from "./lost-work/record-lost-work.ts";
 import { watchCertificate } from "./watch-certificate.ts";
@@ -65,7 +65,7 @@ export async function watchOperation(deps: WatchDeps, input: WatchOperationInput
     isVotingPossible,
     extendedVotes: extended.filter(Boolean).length,
     silentVotes: countAlarmingVotes(silentVotes, deps.clock.now()),
-    oldestUnsentMailSeconds: await measureOldestUnsentMail(deps),
+    oldestUnsentMailSeconds: await measureOldestUnsentMail(deps, input.outages ? recorded.outages : []),
   } as const;
   recordMetric("OldestUnsentMailAge", result.oldestUnsentMailSeconds);
   recordMetric("SilentVotes", result.silentVotes);
@@ -209,10 +209,17 @@ async function checkVote(deps: WatchDeps, id: Id, before: SilentVote | undefined
   return [vote];
 }
 
-async function measureOldestUnsentMail({ clock, mailRecords }: WatchDeps): Promise<number> {
+/** Leaves out the time for which a server was off, or each morning's start would report its queue as failing mail. */
+async function measureOldestUnsentMail(
+  { clock, mailRecords }: WatchDeps,
+  hostOutages: readonly Outage[],
+): Promise<number> {
   const dueAt = await mailRecords.findOldestUnsentTime();
-  const ageMs = dueAt === undefined ? 0 : Date.parse(clock.now()) - Date.parse(dueAt);
-  return Math.max(0, Math.floor(ageMs / 1000));
+  if (dueAt === undefined) return 0;
+
+  const now = clock.now();
+  const ageSeconds = (Date.parse(now) - Date.parse(dueAt)) / 1000 - sumOutageSeconds(hostOutages, dueAt, now);
+  return Math.max(0, Math.floor(ageSeconds));
 }
 
 export const handler = step({

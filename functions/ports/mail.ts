@@ -5,7 +5,7 @@ import type { Lagging, Page } from "./paging.ts";
 /**
  * Sends emails through an outbox, deduplicated by email id. Each email is stored first and stays queued until it can be
  * sent. It goes to the address that its recipient has at that time. If one call has several emails with the same id,
- * the first is kept.
+ * the first is kept. Where the mail account has a limit, emails that can wait are postponed before it is reached.
  */
 export type Mailer = {
   /**
@@ -14,12 +14,11 @@ export type Mailer = {
    */
   readonly send: (...mails: readonly Mail[]) => Promise<void>;
   /**
-   * Like `send`, for a list that could use up the mail account's daily limit: it is spread over days, in its order. An
-   * email that was dropped or has expired is queued again. Never use it for a personal link, which somebody waits
-   * for. Returns how many emails it queued.
+   * Like `send`, for a list that may take days to leave: an email that was dropped or has expired is queued again.
+   * Returns how many emails it queued.
    */
   readonly announce: (mails: readonly Mail[]) => Promise<number>;
-  /** How many emails of one announcement leave in a day. Undefined if the account has no daily limit. */
+  /** The most announcements that leave in a day. Undefined if the account has no daily limit. */
   readonly announcementsPerDay: number | undefined;
   /** Takes emails that were held for a digest out of the queue, unsent. */
   readonly dropHeld: (held: readonly MailRecord[]) => Promise<void>;
@@ -58,7 +57,7 @@ export type Mailer = {
  */
 export type UndeliveredMails = ReadonlyMap<
   string,
-  readonly Pick<MailRecord, "at" | "failure" | "firstDueAt" | "id" | "name" | "personId" | "state">[]
+  readonly Pick<MailRecord, "at" | "failure" | "firstDueAt" | "id" | "name" | "personId" | "postponedUntil" | "state">[]
 >;
 
 /** Stores the delivery record of each email: kind, recipient, time and whether it bounced. */

@@ -99,6 +99,14 @@ export const unindexedMailKinds: ReadonlySet<MailKind> = new Set([
   "mandate-ended",
 ]);
 
+/** Emails with a one-time code or sign-in link. Each has one attempt, while somebody waits for it. */
+export const codeMailKinds: ReadonlySet<MailKind> = new Set([
+  "sign-in-code",
+  "join-code",
+  "objection-code",
+  "first-administrator",
+]);
+
 /** The placeholder in an email body that is replaced with the link token or one-time code when the email is sent. */
 export const linkTokenPlaceholder = "{link}";
 
@@ -163,6 +171,11 @@ export type Mail = z.infer<typeof Mail>;
 /** Matches the mail id, so that notices queued by earlier releases are recognised too. */
 export const isNoticeToFormerAddress = ({ id }: Pick<Mail, "id">): boolean => /^record-corrected-.+-old/u.test(id);
 
+export const newRoleMailPrefix = "seat-given-";
+
+/** Matches the mail id, because the other emails of its kind warn of a change that the reader may have to contest. */
+export const isNoticeOfNewRole = ({ id }: Pick<Mail, "id">): boolean => id.startsWith(newRoleMailPrefix);
+
 /** Why an email failed, where that was not a permanent refusal of its address. */
 export const MailFailure = z.enum(["temporary", "tls", "complaint"]);
 export type MailFailure = z.infer<typeof MailFailure>;
@@ -189,6 +202,8 @@ export const MailRecord = z.object({
   waiting: Mail.optional(),
   /** When the first of the unsent emails that this one replaced was due. */
   firstDueAt: Instant.optional(),
+  /** When an email is due that had to leave room for urgent ones. `at` stays, because a digest dates its news by it. */
+  postponedUntil: Instant.optional(),
   /** The number of claims on a pending email, and the time of the last. Only the claiming run sends it. */
   version: PositiveInt.optional(),
   triedAt: Instant.optional(),
@@ -204,7 +219,7 @@ export type MailRecord = z.infer<typeof MailRecord>;
 /** A delivery record without the email's body. */
 export type MailSummary = Pick<
   MailRecord,
-  "at" | "firstDueAt" | "id" | "kind" | "name" | "personId" | "sentAt" | "state" | "subject"
+  "at" | "firstDueAt" | "id" | "kind" | "name" | "personId" | "postponedUntil" | "sentAt" | "state" | "subject"
 >;
 
 /** Whether an email was needed, did not arrive and will not be tried again. */

@@ -388,7 +388,8 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       expect(await mailerAt(() => "2022-10-13T01:00:00.000Z").retryPending(keepUnchanged)).toBe(0);
     });
 
-    it("queues an email when the service hangs", async () => {
+    it("queues an email when the service hangs, and logs that without counting a failure", async () => {
+      const lines = captureLog();
       const { AWS_ENDPOINT_URL_SESV2: url } = process.env;
       const silent = createServer(() => undefined).listen(0, "127.0.0.1");
       await once(silent, "listening");
@@ -398,6 +399,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       process.env["AWS_ENDPOINT_URL_SESV2"] = url;
       silent.closeAllConnections();
       silent.close();
+      expect(lines).toMatchObject([{ level: "WARN", message: "Send review-asked email timed out" }]);
       expect(await mailerAt(() => "2022-10-10T02:00:00.000Z").retryPending(keepUnchanged)).toBe(1);
       expect(await recordOf("unanswered-mail")).toMatchObject({ state: "sent" });
     });

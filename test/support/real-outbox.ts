@@ -41,8 +41,11 @@ export async function startRealOutbox(fixture: StoredFixture, dailyLimit = 0) {
 }
 
 /** The real mailer and its records. It sends to the SES endpoint in the environment. */
-export function createMailPorts(fixture: StoredFixture, dailyLimit: number) {
-  const table = dynamoWorkTable(localConfig.tables.work);
+export function createMailPorts(
+  fixture: StoredFixture,
+  dailyLimit: number,
+  table = dynamoWorkTable(localConfig.tables.work),
+) {
   const mailer = sesMailer(
     table,
     { ...fixture, sign: kmsRecordSigner(localConfig.keys.access) },

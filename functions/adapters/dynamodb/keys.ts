@@ -191,6 +191,8 @@ export const keys = {
   ownAlliance: (): ItemKey => ({ PK: "OWN-ALLIANCE", SK: "OWN-ALLIANCE" }),
   followUp: (kind: string, recordId: string): ItemKey => ({ PK: `FOLLOW-UP#${kind}#${recordId}`, SK: "FOLLOW-UP" }),
   mail: (id: string): ItemKey => ({ PK: `MAIL#${id}`, SK: "MAIL" }),
+  /** The number of emails that the mail account accepted in one minute. */
+  sentMails: (minute: string): ItemKey => ({ PK: "SENT-MAILS", SK: minute }),
   /** One partition for all, since there are few. */
   webhook: (id: string): ItemKey => ({ PK: "HOOKS", SK: id }),
   webSession: (hash: string): ItemKey => ({ PK: `COOKIE#${hash}`, SK: "SESSION" }),

@@ -1,3 +1,4 @@
+import { getDueTime, getQueueTime } from "#functions/platform/mails/unreached.rules.ts";
 import type { Mail, MailKind, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
@@ -13,10 +14,11 @@ const maxRetrySeconds = 3_600;
 const recurringKinds = new Set<MailKind>(["reminder", "waiting-for-session", "waiting-for-decision"]);
 
 /** Returns whether an email is due and nobody is sending it. `backsOff` waits a quarter of its age after a claim. */
-export function isClaimable({ state, at, triedAt, waiting }: MailRecord, now: Instant, backsOff = false): boolean {
-  if (state !== "pending" || waiting?.mayWait) return false;
+export function isClaimable(record: MailRecord, now: Instant, backsOff = false): boolean {
+  const { state, triedAt, waiting, postponedUntil = now } = record;
+  if (state !== "pending" || waiting?.mayWait || postponedUntil > now) return false;
   if (triedAt === undefined) return (waiting?.notBefore ?? now) <= now;
-  const backoffSeconds = backsOff ? Math.min(maxRetrySeconds, secondsBetween(at, triedAt) / 4) : 0;
+  const backoffSeconds = backsOff ? Math.min(maxRetrySeconds, secondsBetween(getQueueTime(record), triedAt) / 4) : 0;
   return addSeconds(triedAt, Math.max(minRetrySeconds, backoffSeconds)) <= now;
 }
 
@@ -52,6 +54,6 @@ export function supersedes({ at, waiting }: MailRecord, mail: Mail, since: Insta
 /** Returns when the first of the emails that this one replaces was due. Undefined if it replaces none. */
 export function findFirstDueTime(record: MailRecord, queued: readonly MailRecord[]): Instant | undefined {
   const replaced = queued.filter(({ waiting, at }) => waiting && supersedes(record, waiting, at));
-  const times = replaced.map(({ at, firstDueAt }) => firstDueAt ?? at);
+  const times = replaced.map(getDueTime);
   return [record.firstDueAt ?? [], times].flat().toSorted()[0];
 }

@@ -1,22 +1,23 @@
+import { log } from "#functions/platform/logger.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
 import { MailRecord } from "#schemas/messaging/mail.ts";
 import { Id } from "#schemas/primitives.ts";
 
-/**
- * Logs and counts an email that was not sent, and returns false for "not sent". The entry names the record that the
- * email is about. The email's own id would identify the recipient.
- */
-export function reportMailFailure(
-  error: unknown,
-  { kind, about }: { readonly kind: string; readonly about: readonly string[] },
-): false {
-  reportFailure(error, {
-    metric: "MailFailures",
-    operation: `Send ${kind} email`,
-    recordId: about.find((id) => Id.safeParse(id).success),
-  });
+type LoggedMail = { readonly kind: string; readonly about: readonly string[] };
+
+/** Logs and counts an email that was not sent, and returns false for "not sent". */
+export function reportMailFailure(error: unknown, mail: LoggedMail): false {
+  reportFailure(error, { metric: "MailFailures", operation: `Send ${mail.kind} email`, recordId: findRecordId(mail) });
   return false;
 }
+
+/** A slow mail server is no failure. The outbox retries, and `OldestUnsentMailAge` tells if the email never leaves. */
+export function logMailTimeout(error: unknown, mail: LoggedMail): void {
+  log("warn", `Send ${mail.kind} email timed out`, { recordId: findRecordId(mail) }, error);
+}
+
+/** An entry names the record that the email is about. The email's own id would identify the recipient. */
+const findRecordId = ({ about }: LoggedMail): string | undefined => about.find((id) => Id.safeParse(id).success);
 
 /** Parses a row of the outbox, for `flatMap`. An unreadable row is reported and skipped. */
 export function parseMailRecord(row: unknown): MailRecord[] {

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { createAtFirstCall } from "#functions/platform/inject.ts";
-import { scheduleAnnouncements, toAnnouncementsPerDay } from "#functions/platform/mails/announcements.rules.ts";
+import { toAnnouncementsPerDay } from "#functions/platform/mails/mail-reserve.rules.ts";
+import { getQueueTime } from "#functions/platform/mails/unreached.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -17,7 +18,7 @@ import {
   buildMailItem,
   buildPendingMailRecord,
   claimMail,
-  requeueMails,
+  storeAnnouncements,
   storeMails,
   uniqueMails,
 } from "../dynamodb/messaging/mail-outbox.ts";
@@ -26,6 +27,7 @@ import type { WorkTable } from "../dynamodb/work-table.ts";
 import { withCurrentAddress } from "./current-address.ts";
 import { findFirstDueTime, isClaimable, selectLeftMails, supersedes } from "./due-mails.ts";
 import { parseMailRecord, reportMailFailure } from "./mail-failures.ts";
+import { createMailReserve } from "./mail-reserve.ts";
 import type { SenderSettings } from "./ses-sender.ts";
 
 /** After SES fails, sending pauses for this long, so that a long list does not wait on an outage once per email. */
@@ -66,7 +68,7 @@ export function sesMailer(
 ): Mailer {
   const { clock, operation } = deps;
   const send = createAtFirstCall(async () => (await import("./ses-sender.ts")).sesSender(settings));
-  const announcementsPerDay = toAnnouncementsPerDay(dailyLimit);
+  const reserve = createMailReserve(table, clock, dailyLimit);
   let pausedUntil = "";
 
   let knownLiveUntil = "";
@@ -103,8 +105,12 @@ export function sesMailer(
    * Tries to deliver a claimed email. Returns false if it needs a retry. The held emails of a digest stay queued until
    * it is sent, since the next day's digest may replace it.
    */
-  const deliver = async (mail: Mail, { at, firstDueAt }: MailRecord): Promise<boolean> => {
-    const record = { ...buildPendingMailRecord(mail, at), ...(firstDueAt !== undefined && { firstDueAt }) };
+  const deliver = async (mail: Mail, { at, firstDueAt, postponedUntil }: MailRecord): Promise<boolean> => {
+    const record = {
+      ...buildPendingMailRecord(mail, at),
+      ...(firstDueAt !== undefined && { firstDueAt }),
+      ...(postponedUntil !== undefined && { postponedUntil }),
+    };
     const [addressed, alliance] = await address(mail);
     const held = await table.getMany(MailRecord, (mail.heldIds ?? []).map(keys.mail));
     if (isPlaceholderAddress(addressed.to.email)) {
@@ -120,6 +126,7 @@ export function sesMailer(
 
     if (!(await sendViaSes(prepared.mail, alliance))) return false;
     await recordSent(record, held, prepared.revocations);
+    await reserve.countSent();
     return true;
   };
 
@@ -156,6 +163,7 @@ export function sesMailer(
   const attempt = async (record: MailRecord, finish: () => Promise<boolean>): Promise<boolean> => {
     try {
       if (clock.now() < pausedUntil || !(await isLive())) return false;
+      if (await reserve.postponeIfNoRoom(record)) return false;
       return (await claimMail(table, record, clock.now())) && (await finish());
     } catch (error) {
       return reportMailFailure(error, record);
@@ -191,11 +199,11 @@ export function sesMailer(
       await sendStored(await storeMails(table, mails, at), at);
     },
 
-    announcementsPerDay,
+    announcementsPerDay: toAnnouncementsPerDay(dailyLimit),
 
     announce: async (mails) => {
       const now = clock.now();
-      const records = await storeAnnouncements(table, uniqueMails(mails), { now, perDay: announcementsPerDay });
+      const records = await storeAnnouncements(table, mails, now);
       await sendStored(records, now);
       return records.length;
     },
@@ -211,6 +219,7 @@ export function sesMailer(
       const [addressed, alliance] = await address(mail);
       const sent = await sendViaSes(insertMailSecret(addressed, secret), alliance);
       await recordOutcome(record, sent ? { state: "sent", sentAt: clock.now() } : { state: "dropped" });
+      if (sent) await reserve.countSent();
       return sent;
     },
 
@@ -242,33 +251,6 @@ export function sesMailer(
   };
 }
 
-/** Schedules and stores the emails of a list that are new, were dropped or have expired, and returns their records. */
-async function storeAnnouncements(
-  table: WorkTable,
-  mails: readonly Mail[],
-  pace: Parameters<typeof scheduleAnnouncements>[2],
-): Promise<MailRecord[]> {
-  const stored = await table.getMany(
-    MailRecord,
-    mails.map(({ id }) => keys.mail(id)),
-  );
-  const states = new Map(stored.map(({ id, state }) => [id, state]));
-  const isNew = ({ id }: Mail) => !states.has(id);
-  const wasDropped = ({ id }: Mail) => states.get(id) === "dropped";
-  const hasExpired = ({ id }: Mail) => states.get(id) === "expired";
-
-  const scheduled = scheduleAnnouncements(
-    mails.filter((mail) => isNew(mail) || wasDropped(mail) || hasExpired(mail)),
-    stored,
-    pace,
-  );
-  return [
-    ...(await storeMails(table, scheduled.filter(isNew), pace.now)),
-    ...(await requeueMails(table, scheduled.filter(wasDropped), "dropped", pace.now)),
-    ...(await requeueMails(table, scheduled.filter(hasExpired), "expired", pace.now)),
-  ];
-}
-
 /** A replaced email leaves the queue, so its successor must tell how long the recipient has been waiting. */
 async function saveFirstDueTime(table: WorkTable, { id }: MailRecord, firstDueAt: Instant | undefined): Promise<void> {
   if (firstDueAt === undefined) return;
@@ -285,8 +267,9 @@ function listDueRows(table: WorkTable, now: Instant) {
   });
 }
 
-/** The time for which a restored copy was held does not count towards the retry window. */
-function findRetryEnd({ waiting, at }: MailRecord, liveSince: Instant): Instant {
-  const triedSince = at > liveSince ? at : liveSince;
-  return waiting?.link?.expires ?? addSeconds(triedSince, retryWindowSeconds);
+/** The time for which a restored copy was held, or an email postponed, does not count towards the retry window. */
+function findRetryEnd(record: MailRecord, liveSince: Instant): Instant {
+  const dueAt = getQueueTime(record);
+  const triedSince = dueAt > liveSince ? dueAt : liveSince;
+  return record.waiting?.link?.expires ?? addSeconds(triedSince, retryWindowSeconds);
 }

@@ -4,11 +4,16 @@ import { SESv2Client, SendEmailCommand } from "@aws-sdk/client-sesv2";
 import { createAtFirstCall } from "#functions/platform/inject.ts";
 import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
 import { formatMailAddress } from "#schemas/messaging/mail-header.ts";
-import type { Mail } from "#schemas/messaging/mail.ts";
+import { codeMailKinds, type Mail } from "#schemas/messaging/mail.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { trialStackName } from "#schemas/runtime/trial.ts";
-import { reportMailFailure } from "./mail-failures.ts";
+import { logMailTimeout, reportMailFailure } from "./mail-failures.ts";
 import type { MailTransport } from "./trial-transport.ts";
+
+/** A code is never sent later, so it waits for a slow mail server. Two attempts fit into its page's 28 seconds. */
+const codeTimeoutMs = 11_000;
+/** Two attempts must fit into the ten seconds that many sending functions have. */
+const defaultTimeoutMs = 4_000;
 
 /** Immediate attempts per email when SES throttles. */
 const maxThrottledAttempts = 4;
@@ -42,20 +47,23 @@ export function sesSender({ from, helpLine, privacyUrl }: SenderSettings) {
     maxAttempts: 2,
     requestHandler: {
       connectionTimeout: 1_000,
-      requestTimeout: 4_000,
       throwOnRequestTimeout: true,
     },
   });
-  const transport = chooseTransport(({ request }) => sesClient.send(new SendEmailCommand(request)));
+  const transport = chooseTransport(({ request, timeoutMs }) =>
+    sesClient.send(new SendEmailCommand(request), { requestTimeout: timeoutMs }),
+  );
   const [, name = "", address = from] = /^(.*?) *<(.+)>$/.exec(from) ?? [];
   const sender = formatMailAddress(name, address);
 
   const send = async ({ mail, alliance }: Outgoing, attempt = 1): Promise<SendOutcome> => {
+    const isCode = codeMailKinds.has(mail.kind);
     try {
       const { text, html } = withMailLayout(mail, alliance?.helpLine ?? helpLine, privacyUrl, alliance?.name);
       const toContent = (Data: string) => ({ Data, Charset: "UTF-8" });
       await transport({
         to: mail.to.email,
+        timeoutMs: isCode ? codeTimeoutMs : defaultTimeoutMs,
         request: {
           FromEmailAddress: sender,
           Destination: { ToAddresses: [formatMailAddress(mail.to.name, mail.to.email)] },
@@ -78,9 +86,14 @@ export function sesSender({ from, helpLine, privacyUrl }: SenderSettings) {
         await sleep(randomInt(500, 1500));
         return send({ mail, alliance }, attempt + 1);
       }
-      reportMailFailure(error, mail);
+      if (isUnanswered(error) && !isCode) logMailTimeout(error, mail);
+      else reportMailFailure(error, mail);
       return refusals.has(errorName) ? "refused" : "unavailable";
     }
   };
   return send;
 }
+
+/** The SDK names a reset connection `TimeoutError` too, so only the code tells them apart. */
+const isUnanswered = (error: unknown): boolean =>
+  error instanceof Error && "code" in error && error.code === "ETIMEDOUT";

@@ -7,17 +7,20 @@ import { systemClock, systemRandom } from "../system.ts";
 export type MailTransport = (email: {
   readonly to: string;
   readonly request: SendEmailCommandInput;
+  /** For each of SES's two attempts. */
+  readonly timeoutMs: number;
 }) => Promise<unknown>;
 
 /** Writes emails to the trial's bucket. Only those to the mailbox simulator go through SES. */
 export function trialTransport(bucket: string, ses: MailTransport): MailTransport {
   const client = createS3Client();
-  return ({ to, request }) => {
+  return ({ to, request, timeoutMs }) => {
     if (to.endsWith(`@${simulatorDomain}`)) {
       // Without the display name, so that the policy's `ses:Recipients` is sure to match.
       const Destination = { ToAddresses: [to] };
       return ses({
         to,
+        timeoutMs,
         request: { ...request, Destination, ConfigurationSetName: trialStackName },
       });
     }

@@ -48,6 +48,8 @@ async function refreshByKind(deps: RefreshDeps, mail: Mail, queuedAt: Instant): 
 }
 
 async function isNoticeOutdated(deps: WorkDeps, { kind, about, lastDay }: Mail, queuedAt: Instant): Promise<boolean> {
+  // A notice of a missed deadline has a last day too, and must leave after it.
+  if (kind === "season-changed" && lastDay && lastDay.closes < toLocalDate(deps.clock.now())) return true;
   if (lastDay) return hasLastDayMoved(deps, lastDay);
   if (!["frozen", "no-place", "place-added", "reminder", "returned", "unfrozen"].includes(kind)) return false;
   // These may also be about a meeting, a decision or several dossiers.

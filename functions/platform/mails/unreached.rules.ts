@@ -17,12 +17,15 @@ export type UnreachedRecipient = {
   readonly latestAt: Instant;
 };
 
-type DeliveryStatus = Pick<MailRecord, "at" | "failure" | "firstDueAt" | "name" | "personId" | "state" | "waiting">;
+type DeliveryStatus = DueTimes & Pick<MailRecord, "failure" | "name" | "personId" | "state" | "waiting">;
 
-type DueTimes = Pick<MailRecord, "at" | "firstDueAt">;
+type DueTimes = Pick<MailRecord, "at" | "firstDueAt" | "postponedUntil">;
 
-/** Returns when an email should have left, or the first of those that it replaced. */
-export const getDueTime = ({ at, firstDueAt }: DueTimes): Instant => firstDueAt ?? at;
+/** Returns from when the outbox may send an email. */
+export const getQueueTime = ({ at, postponedUntil }: DueTimes): Instant => postponedUntil ?? at;
+
+/** Returns when an email should have left, or the first of those that it replaced. A postponement is no delay. */
+export const getDueTime = ({ at, firstDueAt, postponedUntil }: DueTimes): Instant => postponedUntil ?? firstDueAt ?? at;
 
 export const isDelayed = (mail: DueTimes, now: Instant): boolean =>
   addSeconds(getDueTime(mail), delayedAfterSeconds) <= now;

@@ -1,6 +1,6 @@
 import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
-import type { Mail } from "#schemas/messaging/mail.ts";
+import { type Mail, newRoleMailPrefix } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "#schemas/registry/registry.ts";
 import { isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -59,7 +59,7 @@ export function rolesAssignedMail({
   const roleNames = roles.map((role) => registryMessages.vi.roleNames[role]).join("; ");
   const mainRole = (["reviewer", "officer"] as const).find((role) => roles.includes(role));
   const days = until === undefined ? day : `${day}-${until}`;
-  const id = `seat-given-${days}-${roles.join("-")}-${organisation.id}`.slice(0, 100);
+  const id = `${newRoleMailPrefix}${days}-${roles.join("-")}-${organisation.id}`.slice(0, 100);
   return buildRoleMail("seat-changed", id, next, messages.assigned.subject(roleNames), [
     { kind: "paragraph", text: messages.assigned.intro(formatShortDate(day)) },
     {

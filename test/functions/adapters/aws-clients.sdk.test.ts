@@ -82,6 +82,16 @@ it.each([
   expect(paths).toEqual([expect.stringContaining(path)]);
 });
 
+it("waits longer for a code than the four seconds of another email", async () => {
+  const requests = await serve((response) => {
+    setTimeout(() => response.end(), 4_500);
+  });
+  const url = "https://suyton.example";
+  const send = sesSender({ from: "A <a@suyton.example>", helpLine: "024 0000 0000", privacyUrl: url });
+  expect(await send({ mail: notRegisteredMail("m", "lan@coop.example", url), alliance: undefined })).toBe("accepted");
+  expect(requests).toHaveLength(1);
+});
+
 describe("an S3 error", () => {
   const put = () => callAws(createS3Client().send(new PutObjectCommand({ Bucket: "b-1", Key: "k", Body: "x" })));
   const refuse = (response: ServerResponse, status: number, code: string) =>

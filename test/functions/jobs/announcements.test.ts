@@ -1,17 +1,24 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { getWriteKey, type TableWrite } from "#functions/adapters/dynamodb/table-writes.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
 import { listPledgeInvitees } from "#functions/campaigns/pledge-invitations.ts";
 import { registerUnit } from "#functions/campaigns/register/register-unit.ts";
+import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
 import { sendMail } from "#functions/jobs/email/send-mail.ts";
+import { Unavailable } from "#functions/platform/pure/errors.ts";
 import { announceLastDay } from "#functions/seasons/edit/season-drafts.ts";
 import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { registrationForm } from "#test/functions/campaigns/campaign-fixture.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { postPledge, postSeason, serveKonTum } from "#test/support/announcements.ts";
+import { captureLog } from "#test/support/captured-log.ts";
 import { sweepLater } from "#test/support/cut-off.ts";
 import { registryWithoutClusters, visitNational, visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -22,10 +29,10 @@ import { type StoredFixture, storedFixture } from "#test/support/stored-fixture.
 let deps: StoredFixture;
 let outbox: RealOutbox;
 
-// Seven officers, of whom three a day are emailed, from 10 October.
+// Twelve officers, of whom five a day are emailed, from 10 October. Five is also the batch that leaves together.
 beforeEach(async () => {
   deps = await storedFixture(registryWithoutClusters);
-  await serveKonTum(deps, 7);
+  await serveKonTum(deps, 12);
   outbox = await startRealOutbox(deps, 10);
   Object.assign(deps, outbox.ports);
 });
@@ -44,6 +51,17 @@ async function passDays(count: number, prefix?: string): Promise<number[]> {
   return totals;
 }
 
+const aMail = (kind: Mail["kind"], number: number, fields: Partial<Mail> = {}): Mail => ({
+  id: `${kind}-mail-${number}`,
+  kind,
+  to: { personId: "lan", name: "Y Lan", email: "lan@kontum.example" },
+  subject: "Thư",
+  text: "Thư",
+  html: "<p>Thư</p>",
+  about: [],
+  ...fields,
+});
+
 const loadSeason = async () => (await deps.registry.findSeason("lm-kon-tum-nam-2022"))!;
 
 async function changeSeason(change: Partial<Season>): Promise<void> {
@@ -53,67 +71,146 @@ async function changeSeason(change: Partial<Season>): Promise<void> {
 }
 
 describe("a season's announcement", () => {
-  it("takes three tenths of the limit a day, also if the form and the sweep repeat it", async () => {
+  it("takes half of the limit a day, also if the form and the sweep repeat it", async () => {
     await postSeason(deps, "2022-12-15");
     await postSeason(deps, "2022-12-15");
     await sweepLater(deps);
-    expect(listSent("season-opened")).toHaveLength(3);
-    expect(await passDays(3, "season-opened")).toEqual([6, 7, 7]);
+    expect(listSent("season-opened")).toHaveLength(5);
+    expect(await passDays(3, "season-opened")).toEqual([10, 12, 12]);
   });
 
-  it("is not late while it waits for its day, but is an hour after that", async () => {
+  it("is not late while it is postponed, but is an hour after that", async () => {
     await postSeason(deps, "2022-12-15");
-    const lastHour = addSeconds(deps.clock.now(), 23 * 3_600);
-    expect((await deps.mailRecords.findOldestUnsentTime())! > lastHour).toBe(true);
-    expect((await deps.mailRecords.listUndelivered(lastHour)).size).toBe(0);
-    expect((await deps.mailRecords.listDelayed(addSeconds(lastHour, 2 * 3_600))).items).toHaveLength(3);
+    deps.setNow(addSeconds(deps.clock.now(), 20 * 3_600));
+    await sendMail(deps);
+
+    const due = addSeconds(deps.clock.now(), 3_660);
+    expect(await deps.mailRecords.findOldestUnsentTime()).toBe(due);
+    expect((await deps.mailRecords.listUndelivered(addSeconds(due, 3_599))).size).toBe(0);
+    expect((await deps.mailRecords.listDelayed(addSeconds(due, 3_600))).items).toHaveLength(7);
   });
 
   it("still leaves on the season's last day, and not after it", async () => {
     await postSeason(deps, "2022-10-11");
-    expect(await passDays(2)).toEqual([6, 6]);
+    expect(await passDays(2)).toEqual([10, 10]);
     expect(await deps.mailRecords.findOldestUnsentTime()).toBeUndefined();
   });
 
   it("stops when the season is removed", async () => {
     await postSeason(deps, "2022-12-15");
     await changeSeason({ removed: true });
-    expect(await passDays(2)).toEqual([3, 3]);
+    expect(await passDays(2)).toEqual([5, 5]);
   });
 
   it("has the season's name of the day on which it leaves", async () => {
     await postSeason(deps, "2022-12-15");
     await changeSeason({ name: "Renamed" });
     await passDays(1);
-    expect(outbox.sent.map(({ body }) => body.includes("Renamed"))).toEqual([false, false, false, true, true, true]);
+    const hasNewName = outbox.sent.map(({ body }) => body.includes("Renamed"));
+    expect([hasNewName.indexOf(true), hasNewName.lastIndexOf(false), hasNewName.length]).toEqual([5, 4, 10]);
   });
 });
 
-it("spreads the news of a changed last day too, and tells the reviewer first", async () => {
-  await postSeason(deps, "2022-12-15");
-  const season = await loadSeason();
-  const draft = { seasonId: season.id, award: "COMMENDATION", ownerId: "htx-kon-tum", createdAt: deps.clock.now() };
-  await deps.nominations.save({ after: aDraft(draft), events: [] });
-  await announceLastDay(deps, season, "admin");
-  expect(listSent("last-day").map(({ to }) => to)).toContain("lan@kontum.example");
-  expect([listSent("last-day").length, ...(await passDays(1, "last-day"))]).toEqual([3, 6]);
+describe("the news of a changed last day", () => {
+  async function announceChange(closes: string): Promise<void> {
+    await postSeason(deps, closes);
+    const season = await loadSeason();
+    const draft = { seasonId: season.id, award: "COMMENDATION", ownerId: "htx-kon-tum", createdAt: deps.clock.now() };
+    await deps.nominations.save({ after: aDraft(draft), events: [] });
+    await announceLastDay(deps, season, "admin");
+  }
+
+  it("passes a waiting announcement, tells the reviewer first, and then waits too", async () => {
+    await announceChange("2022-12-15");
+    expect(listSent("last-day").map(({ to }) => to)).toContain("lan@kontum.example");
+    expect([listSent("last-day").length, ...(await passDays(1, "last-day"))]).toEqual([5, 11]);
+  });
+
+  it.each([
+    ["2022-10-11", true],
+    ["2022-10-10", false],
+  ])("for %s leaves on 11 October: %s", async (closes, leaves) => {
+    await announceChange(closes);
+    const [sent = 0] = await passDays(1, "last-day");
+    expect(sent > 5).toBe(leaves);
+  });
+
+  it("is not confused with the notice of a missed deadline, which leaves after that day", async () => {
+    await postSeason(deps, "2022-10-10");
+    const missed = aMail("escalated", 1, { lastDay: { seasonId: (await loadSeason()).id, closes: "2022-10-10" } });
+    deps.setNow("2022-10-12T03:00:00.000Z");
+    expect(await refreshQueuedMail(deps, missed)).toEqual(missed);
+  });
+});
+
+describe("a digest", () => {
+  const digest = aMail("daily", 1);
+  const spendReserve = (day: number) =>
+    deps.mailer.send(...Array.from({ length: 8 }, (_, index) => aMail("returned", day * 10 + index)));
+
+  it("waits without an attempt while other email takes the limit, keeps its own time, and does not expire", async () => {
+    const at = deps.clock.now();
+    await spendReserve(0);
+    await deps.mailer.send(digest);
+    deps.setNow(addSeconds(at, 15 * 86_400));
+    await spendReserve(1);
+    await sendMail(deps);
+    const [waiting] = await deps.mailRecords.findMany([digest.id]);
+    expect([waiting?.state, waiting?.triedAt]).toEqual(["pending", undefined]);
+
+    expect(await passDays(1, "daily")).toEqual([1]);
+    expect(await deps.mailRecords.findMany([digest.id])).toMatchObject([{ state: "sent", at }]);
+  });
+
+  it("waits for codes, which are counted too", async () => {
+    for (let number = 0; number < 8; number += 1) await deps.mailer.sendSecret(aMail("sign-in-code", number), "1234");
+    await deps.mailer.send(digest);
+    expect([outbox.sent.length, listSent("daily").length]).toEqual([8, 0]);
+  });
+
+  it("leaves once although its count fails", async () => {
+    const log = captureLog();
+    const table = dynamoWorkTable(localConfig.tables.work);
+    const write = (writes: readonly TableWrite[]) =>
+      writes.some((one) => getWriteKey(one).PK === "SENT-MAILS")
+        ? Promise.reject(new Unavailable("table"))
+        : table.write(writes);
+    const { mailer } = createMailPorts(deps, 10, { ...table, write });
+
+    await mailer.send(digest);
+    expect(await passDays(1)).toEqual([1]);
+    expect(log).toContainEqual(expect.objectContaining({ message: "Count sent email failed" }));
+  });
+});
+
+it("keeps the day that an earlier release gave an email, and then leaves only within the limit", async () => {
+  const notBefore = addSeconds(deps.clock.now(), 2 * 86_400);
+  await deps.mailer.send(...Array.from({ length: 7 }, (_, number) => aMail("pledge-asked", number, { notBefore })));
+  expect(await passDays(3)).toEqual([0, 5, 7]);
+});
+
+it("counts and postpones nothing without a limit", async () => {
+  await postSeason({ ...deps, ...createMailPorts(deps, 0) }, "2022-12-15");
+  expect(outbox.sent).toHaveLength(12);
+  await deps.mailer.send(aMail("daily", 1));
+  expect(listSent("daily")).toHaveLength(1);
 });
 
 describe("a pledge's invitation", () => {
   it("names a deadline that was extended while it waited", async () => {
     await postPledge(deps, "2022-10-10");
     await postPledge(deps, "2022-11-30");
-    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([3, 6, 7]);
-    expect(outbox.sent.filter(({ body }) => body.includes("30/11/2022"))).toHaveLength(4);
+    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([5, 10, 12]);
+    expect(outbox.sent.filter(({ body }) => body.includes("30/11/2022"))).toHaveLength(7);
   });
 
   it("is dropped after the last day, and an extension invites exactly those who had none", async () => {
     await postPledge(deps, "2022-10-10");
-    expect(await passDays(2)).toEqual([3, 3]);
+    expect(await passDays(2)).toEqual([5, 5]);
 
-    expect((await postPledge(deps, "2022-11-30")).headers?.["location"]).toContain("asked=4");
-    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([6, 7, 7]);
-    expect(new Set(outbox.sent.map(({ to }) => to)).size).toBe(7);
+    expect((await postPledge(deps, "2022-11-30")).headers?.["location"]).toContain("asked=7");
+    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([10, 12, 12]);
+    expect(new Set(outbox.sent.map(({ to }) => to)).size).toBe(12);
   });
 
   it("is sent by an extension if it expired in an outage", async () => {
@@ -125,7 +222,7 @@ describe("a pledge's invitation", () => {
     expect(await passDays(1)).toEqual([0]);
 
     await postPledge(deps, "2022-12-15");
-    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([3, 6, 7]);
+    expect([outbox.sent.length, ...(await passDays(2))]).toEqual([5, 10, 12]);
   });
 
   it("is dropped once the unit has signed, and no extension repeats it", async () => {
@@ -142,6 +239,7 @@ describe("a pledge's invitation", () => {
   });
 
   it("leaves at once if it has a personal link", async () => {
+    await postSeason(deps, "2022-12-15");
     await deps.importRegistryFile(sampleRegistry);
     await postPledge(deps, "2022-11-30");
     const count = (await listPledgeInvitees(deps, (await deps.registry.listCampaignYears())[0]!)).length;
@@ -158,8 +256,8 @@ describe.each([
     parsePage(await serve({ ...deps, ...createMailPorts(deps, dailyLimit) }, visit(who))).text;
 
   it("says how many days its list takes", async () => {
-    expect(await readForm(10)).toContain("Gửi thư cho cả 7 cán bộ mất 3 ngày");
-    expect(await readForm(1)).toContain("mất 7 ngày");
+    expect(await readForm(10)).toContain("Gửi thư cho cả 12 cán bộ mất ít nhất 3 ngày");
+    expect(await readForm(1)).toContain("mất ít nhất 12 ngày");
   });
 
   it("says nothing if one day is enough, without a limit, or where no officer is emailed", async () => {

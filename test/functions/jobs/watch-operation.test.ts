@@ -279,3 +279,12 @@ it("measures the age of the oldest unsent email", async () => {
     oldestUnsentMailSeconds: 7200,
   });
 });
+
+it("leaves out of that age only the time for which a server was off", async () => {
+  const mailRecords = { ...deps.mailRecords, findOldestUnsentTime: () => Promise.resolve("2022-10-09T10:00:00.000Z") };
+  const outages = [
+    { from: "2022-10-08T11:00:00.000Z", to: "2022-10-09T00:00:00.000Z" },
+    { from: "2022-10-09T11:00:00.000Z", to: "2022-10-10T00:00:00.000Z" },
+  ];
+  expect(await watchOperation({ ...deps, mailRecords }, { outages })).toMatchObject({ oldestUnsentMailSeconds: 7200 });
+});

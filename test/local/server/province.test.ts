@@ -29,7 +29,7 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
     PUBLIC_URL: site,
     SMTP_URL: inbox.url(),
     MAIL_FROM: "thu@suyton.example",
-    MAIL_DAILY_LIMIT: "4",
+    MAIL_DAILY_LIMIT: "2",
     PROVINCE: "Lam Dong",
     HELP_LINE: "0263 000 0000",
   };
@@ -97,7 +97,7 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
     ),
   );
   const seasonForm = await findTask("Mở đợt xét của tỉnh");
-  expect((await admin.open(seasonForm)).text).toContain("Gửi thư cho cả 2 cán bộ mất 2 ngày");
+  expect((await admin.open(seasonForm)).text).toContain("Gửi thư cho cả 2 cán bộ mất ít nhất 2 ngày");
   const { links } = await postForm(admin, seasonForm, "name", {
     awards: ["COMMENDATION"],
   });

@@ -16,8 +16,11 @@ export async function findFreePort(): Promise<number> {
   return port;
 }
 
-/** Starts a real SMTP server on loopback that requires a login and keeps its emails in memory. */
-export async function startSmtpInbox(options: SMTPServerOptions = {}) {
+/**
+ * Starts a real SMTP server on loopback that requires a login and keeps its emails in memory. While `discards` returns
+ * true, it accepts emails and keeps none.
+ */
+export async function startSmtpInbox(options: SMTPServerOptions = {}, discards = () => false) {
   const mails: Received[] = [];
   /** The status or the whole reply with which an address, or the content under `DATA`, is refused. */
   const refusals = new Map<string, number | string>();
@@ -50,7 +53,7 @@ export async function startSmtpInbox(options: SMTPServerOptions = {}) {
           const { subject = "", text = "", html = "", date = "", messageId = "" } = await PostalMime.parse(raw);
           const to = envelope.rcptTo.map(({ address }) => address).join(", ");
           const refusal = refuse("DATA");
-          if (!refusal) mails.push({ id: messageId, at: date, to, subject, text, html, raw });
+          if (!refusal && !discards()) mails.push({ id: messageId, at: date, to, subject, text, html, raw });
           done(refusal);
         };
         void receive();

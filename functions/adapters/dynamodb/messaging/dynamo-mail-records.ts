@@ -19,6 +19,7 @@ const UndeliveredRow = MailRecord.pick({
   about: true,
   at: true,
   firstDueAt: true,
+  postponedUntil: true,
   state: true,
   failure: true,
 });
@@ -30,7 +31,7 @@ const LatestRow = UndeliveredRow.extend({
   sentAt: MailRecord.shape.sentAt,
   duePK: z.string().optional(),
 });
-const QueuedRow = MailRecord.pick({ at: true }).partial();
+const QueuedRow = MailRecord.pick({ at: true, postponedUntil: true }).partial();
 const RecipientRow = MailRecord.pick({ personId: true });
 
 /** Kept low because queued records include the email body. */
@@ -73,8 +74,10 @@ export const dynamoMailRecords = (table: WorkTable): MailRecordStore => ({
   findOldestUnsentTime: async () => {
     const query = { index: "byDue", partition: indexPartitions.dueOf("MAILS") } as const;
     // An unreadable row, which SendMail reports, must not hide the others.
-    const rows = await table.queryAllLagging(QueuedRow, { ...query, projection: ["id", "at"] }, maxQueuedMails);
-    return rows.find(({ at }) => at !== undefined)?.at;
+    const projection = ["id", ...Object.keys(QueuedRow.shape)];
+    const rows = await table.queryAllLagging(QueuedRow, { ...query, projection }, maxQueuedMails);
+    const oldest = rows.find(({ at }) => at !== undefined);
+    return oldest?.postponedUntil ?? oldest?.at;
   },
   resolveBounces: async (recipientId) => {
     const undelivered = (await table.queryAllLagging(UndeliveredRow, undeliveredQuery)).filter(

@@ -1,3 +1,4 @@
+import { getQueueTime } from "#functions/platform/mails/unreached.rules.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches, splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
@@ -42,7 +43,7 @@ export function buildMailItem(record: MailRecord) {
     }),
     ...(record.state === "pending" && {
       duePK: indexPartitions.dueOf(mayWait ? "NEWS" : "MAILS"),
-      dueSK: `${mayWait ? `${record.personId}#` : ""}${record.at}#${record.id}`,
+      dueSK: `${mayWait ? `${record.personId}#` : ""}${toQueueKey(record)}`,
     }),
     ...(hasMailFailed(record) &&
       !record.madeGood &&
@@ -53,6 +54,8 @@ export function buildMailItem(record: MailRecord) {
     ...record,
   };
 }
+
+const toQueueKey = (record: MailRecord): string => `${getQueueTime(record)}#${record.id}`;
 
 /**
  * Keeps the first email of each id. A person with two seats is addressed once for each, and DynamoDB refuses a
@@ -89,8 +92,25 @@ export async function storeMails(table: WorkTable, mails: readonly Mail[], at: I
   return (await mapInBatches(splitIntoBatches(records, mailsPerTransaction), store)).flat();
 }
 
+/** Stores the emails of a list that are new, were dropped or have expired, and returns their records. */
+export async function storeAnnouncements(table: WorkTable, list: readonly Mail[], at: Instant): Promise<MailRecord[]> {
+  const mails = uniqueMails(list);
+  const stored = await table.getMany(
+    MailRecord,
+    mails.map(({ id }) => keys.mail(id)),
+  );
+  const states = new Map(stored.map(({ id, state }) => [id, state]));
+  const selectIn = (state: MailRecord["state"] | undefined) => mails.filter(({ id }) => states.get(id) === state);
+
+  return [
+    ...(await storeMails(table, selectIn(undefined), at)),
+    ...(await requeueMails(table, selectIn("dropped"), "dropped", at)),
+    ...(await requeueMails(table, selectIn("expired"), "expired", at)),
+  ];
+}
+
 /** Queues again the emails that were given up in `state`, and returns those that no other caller queued first. */
-export async function requeueMails(
+async function requeueMails(
   table: WorkTable,
   mails: readonly Mail[],
   state: "dropped" | "expired",
@@ -112,4 +132,10 @@ export function claimMail(table: WorkTable, { id, version }: MailRecord, triedAt
   return tryWrite(
     table.write([{ at: keys.mail(id), set: { triedAt }, add: { version: 1 }, when: { state: "pending", version } }]),
   );
+}
+
+/** Moves an email back in the queue, unless it was claimed since it was read. That counts as no attempt. */
+export async function postponeMail(table: WorkTable, record: MailRecord, postponedUntil: Instant): Promise<void> {
+  const set = { postponedUntil, dueSK: toQueueKey({ ...record, postponedUntil }) };
+  await tryWrite(table.write([{ at: keys.mail(record.id), set, when: { state: "pending", version: record.version } }]));
 }

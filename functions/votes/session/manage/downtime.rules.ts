@@ -54,6 +54,10 @@ const clipOutages = (outages: readonly Outage[], start: Instant, end: Instant): 
 const sumSeconds = (outages: readonly Outage[], measure: (from: Instant, to: Instant) => number): number =>
   outages.reduce((sum, { from, to }) => sum + measure(from, to), 0);
 
+/** Returns how many of the seconds between two moments were downtime. */
+export const sumOutageSeconds = (outages: readonly Outage[], start: Instant, end: Instant): number =>
+  sumSeconds(clipOutages(outages, start, end), (from, to) => (Date.parse(to) - Date.parse(from)) / 1000);
+
 const toWholeMinutes = (seconds: number): number => Math.ceil(seconds / 60) * 60;
 
 /**

@@ -37,9 +37,8 @@ export function createSmtpClient(settings: SmtpSettings): SmtpClient {
     requireTLS: !isLoopback,
     // A local server needs no TLS, so the self-signed certificate that it often offers is no worse.
     tls: { rejectUnauthorized: hasImplicitTls || !isLoopback },
-    dnsTimeout: 10_000,
-    connectionTimeout: 10_000,
-    greetingTimeout: 10_000,
+    // Nodemailer counts DNS, the greeting and STARTTLS towards this time.
+    connectionTimeout: 30_000,
     socketTimeout: 60_000,
     disableFileAccess: true,
     disableUrlAccess: true,
