@@ -4,7 +4,7 @@ import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invita
 import { buildVoterResultMail } from "#functions/votes/results/results.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aCandidate, aSession, aVoter } from "#test/support/a-session.ts";
-import { countHtmlWords, countWords, digestOf, listRowNames, publicUrl, to } from "./sample-digests.ts";
+import { aTask, countHtmlWords, countWords, digestOf, listRowNames, numbers, publicUrl, to } from "./sample-digests.ts";
 
 const longName = (number: number) => `Hợp tác xã dịch vụ nông nghiệp tổng hợp số ${number}`;
 
@@ -22,6 +22,17 @@ const notices = (kind: Mail["kind"], length: number, words = 80) =>
     ]),
   }));
 
+const kinds = [
+  "decided",
+  "amended",
+  "rejected",
+  "not-chosen",
+  "lapsed",
+  "escalated",
+  "proposed",
+  "draft-reminder",
+] as const;
+
 it("names ten notices of a kind and counts the rest, so that they hide no other kind", () => {
   const mail = digestOf([...notices("decided", 419, 10), ...notices("amended", 1)]);
   expect(listRowNames(mail)).toHaveLength(11);
@@ -29,19 +40,23 @@ it("names ten notices of a kind and counts the rest, so that they hide no other 
 });
 
 it("keeps the HTML within 600 words with many notices of many kinds, but drops no kind for that", () => {
-  const kinds = [
-    "decided",
-    "amended",
-    "rejected",
-    "not-chosen",
-    "lapsed",
-    "escalated",
-    "proposed",
-    "draft-reminder",
-  ] as const;
   const digestWith = (words: number) => digestOf(kinds.flatMap((kind) => notices(kind, 100, words)));
   expect(countHtmlWords(digestWith(40))).toBeLessThanOrEqual(600);
   expect(listRowNames(digestWith(80))).toHaveLength(kinds.length);
+});
+
+it("keeps the plain text of 2,400 notices and 900 dossiers under Gmail's 102 KB, and as long as that of half as many", () => {
+  const measure = (noticesPerKind: number, dossierCount: number) => {
+    const reviews = numbers(dossierCount).map((number) => aTask("review", number, { name: longName(number) }));
+    const digest = digestOf(
+      kinds.flatMap((kind) => notices(kind, noticesPerKind)),
+      reviews,
+    );
+    return Buffer.from(digest.text).toString("base64").length;
+  };
+  const bytes = measure(300, 900);
+  expect(bytes).toBeLessThan(102_000);
+  expect(bytes).toBe(measure(150, 450));
 });
 
 it.each([
@@ -70,10 +85,9 @@ it.each([
 });
 
 it("invites to a vote on 419 nominees within 600 words", () => {
-  const numbers = Array.from({ length: 419 }, (_, index) => index + 1);
-  const candidates = numbers.map((number) => aCandidate(number, { name: longName(number) }));
+  const candidates = numbers(419).map((number) => aCandidate(number, { name: longName(number) }));
   const session = aSession({}, { candidates, note: "ghi chú ".repeat(250) });
-  const mail = buildBallotInvitationMail(session, aVoter(1, numbers.slice(0, 200)), publicUrl);
+  const mail = buildBallotInvitationMail(session, aVoter(1, numbers(200)), publicUrl);
   expect(mail.text).toContain("Cờ thi đua: 419");
   expect(countWords(mail)).toBeLessThanOrEqual(600);
 });
