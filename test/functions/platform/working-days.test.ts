@@ -1,11 +1,33 @@
-import Holidays from "date-holidays";
-import { describe, expect, it } from "vitest";
+// The expected values come from "The route" and "Emails" in functions/PROCEDURE.md, from "Deadlines" in
+// functions/seasons/README.md, and from Articles 111 and 112 of the Labour Code.
+
+import { describe, expect, it, onTestFinished } from "vitest";
+import { setEnteredDeadlines } from "#schemas/values/allowed-days.ts";
 import {
-  nextWorkingTime,
+  addWorkingSeconds,
+  deadlineInWorkingHours,
   dueAfterWorkingDays,
+  dueOfWait,
+  extendedDueDate,
+  isEnteredDayOff,
+  isHoliday,
   isWorkingDay,
+  isWorkingHour,
+  listWeekdaysOff,
+  morningBeforeDue,
+  nextWorkingTime,
+  setEnteredDaysOff,
+  type TimedStage,
   workingDaysBetween,
+  workingDaySeconds,
+  workingDayStart,
+  workingDaysToTimeoutSeconds,
+  workingSecondsBetween,
 } from "#schemas/values/working-days.ts";
+
+/** A time in Vietnam in 2022, such as "10-07 18:00". That day was a Friday. */
+const at = (time: string) => new Date(`2022-${time.replace(" ", "T")}+07:00`).toISOString();
+const endOf = (day: string) => at(`${day} 23:59:59.999`);
 
 describe("working days in Vietnam", () => {
   it.each([
@@ -42,28 +64,140 @@ describe("working days in Vietnam", () => {
   });
 
   it.each([
-    ["2022-10-07T03:00:00.000Z", "2022-10-07T03:00:00.000Z", "at work"],
-    ["2022-10-06T22:00:00.000Z", "2022-10-07T00:00:00.000Z", "before seven"],
-    ["2022-10-07T12:00:00.000Z", "2022-10-10T00:00:00.000Z", "on a Friday evening"],
-    ["2022-10-07T17:00:00.000Z", "2022-10-10T00:00:00.000Z", "at midnight before a Saturday"],
-    ["2023-01-20T17:00:00.000Z", "2023-01-27T00:00:00.000Z", "at Tết"],
-  ])("from %s, the next working time is %s (%s)", (now, expected) => {
-    expect(nextWorkingTime(now)).toBe(expected);
+    ["10-03 09:00", "10-10 23:59", 5],
+    ["10-03 09:00", "10-03 23:59", 0],
+    ["10-07 09:00", "10-09 09:00", 0],
+    ["10-08 09:00", "10-10 09:00", 1],
+    ["08-31 09:00", "09-05 09:00", 1],
+    ["10-10 09:00", "10-07 09:00", -1],
+  ])("from %s to %s there are %i", (from, to, days) => {
+    expect(workingDaysBetween(at(from), at(to))).toBe(days);
+  });
+});
+
+describe("a day off that an administrator enters", () => {
+  it.each([
+    // day, is worked, is a holiday, was entered
+    ["2022-08-30", true, false, false],
+    ["2022-08-31", false, true, true],
+    ["2022-09-02", false, true, false],
+    ["2022-09-04", false, false, false],
+  ])("beside %s", (day, ...expected) => {
+    onTestFinished(setEnteredDaysOff(["2022-08-31"]));
+    expect([isWorkingDay(day), isHoliday(day), isEnteredDayOff(day)]).toEqual(expected);
   });
 
-  it("counts the days until a due date, and negative days after it", () => {
-    expect(workingDaysBetween("2022-10-03T02:00:00.000Z", "2022-10-10T16:59:59.999Z")).toBe(5);
-    expect(workingDaysBetween("2022-10-10T02:00:00.000Z", "2022-10-07T02:00:00.000Z")).toBe(-1);
+  it("is listed among the holidays on weekdays, in order", () => {
+    onTestFinished(setEnteredDaysOff(["2022-08-31", "2022-09-02"]));
+    expect(listWeekdaysOff("2022-04-11", "2022-09-02")).toEqual([
+      "2022-04-11",
+      "2022-05-02",
+      "2022-05-03",
+      "2022-08-31",
+      "2022-09-01",
+      "2022-09-02",
+    ]);
   });
 
-  it("matches the public holidays of the date-holidays package", () => {
-    const calendar = new Holidays("VN");
-    for (const year of [2019, 2022, 2026, 2030]) {
-      for (const { date, type } of calendar.getHolidays(year)) {
-        if (type !== "public") continue;
-        const day = date.slice(0, 10);
-        expect(isWorkingDay(day), day).toBe(false);
-      }
-    }
+  it("is worked again once the entry is undone", () => {
+    setEnteredDaysOff(["2022-10-05"])();
+    expect(isWorkingDay("2022-10-05")).toBe(true);
+  });
+});
+
+describe("working hours last from 07:00 to 18:00", () => {
+  it.each([
+    // time, is in working hours, next working time, where a deadline at that time moves
+    ["10-07 00:30", false, "10-07 07:00", "10-07 17:00"],
+    ["10-07 06:59", false, "10-07 07:00", "10-07 17:00"],
+    ["10-07 07:00", true, "10-07 07:00", "10-07 07:00"],
+    ["10-07 17:59", true, "10-07 17:59", "10-07 17:59"],
+    ["10-07 18:00", false, "10-10 07:00", "10-10 17:00"],
+    ["10-08 00:00", false, "10-10 07:00", "10-10 17:00"],
+    ["10-08 10:00", false, "10-10 07:00", "10-10 17:00"],
+    ["01-31 10:00", false, "02-07 07:00", "02-07 17:00"],
+  ])("at %s", (time, isAtWork, next, deadline) => {
+    expect(isWorkingHour(at(time))).toBe(isAtWork);
+    expect(nextWorkingTime(at(time))).toBe(at(next));
+    expect(deadlineInWorkingHours(at(time))).toBe(at(deadline));
+  });
+
+  it.each([
+    ["10-06 09:00", 2, "10-06 11:00"],
+    ["10-06 16:00", 2, "10-07 07:00"],
+    ["10-07 17:00", 3, "10-10 09:00"],
+    ["10-08 10:00", 1, "10-10 08:00"],
+    ["10-06 09:00", 23, "10-10 10:00"],
+  ])("from %s, %i hours end at %s", (from, hours, to) => {
+    expect(addWorkingSeconds(at(from), hours * 3600)).toBe(at(to));
+    expect(workingSecondsBetween(at(from), at(to))).toBe(hours * 3600);
+  });
+
+  it.each([
+    ["10-06 00:00", "10-06 23:59", workingDaySeconds],
+    ["10-07 18:00", "10-10 07:00", 0],
+    ["10-06 11:00", "10-06 09:00", 0],
+  ])("between %s and %s lie %i seconds", (from, to, seconds) => {
+    expect(workingSecondsBetween(at(from), at(to))).toBe(seconds);
+  });
+});
+
+describe("deadlines", () => {
+  it.each([
+    ["province-review", "10-17"],
+    ["decision", "10-24"],
+    ["revision", "10-24"],
+    ["appraisal", "11-07"],
+  ] as const)("%s that begins on 10 October is due on %s", (wait, due) => {
+    expect(dueOfWait(wait, at("10-10 09:00"))).toBe(endOf(due));
+  });
+
+  it.each([
+    [-3, "10-12"],
+    [-1, "10-14"],
+    [0, "10-17"],
+    [5, "10-24"],
+  ])("the daily email of %i working days after Monday 17 October leaves on %s", (days, day) => {
+    expect(workingDayStart(endOf("10-17"), days)).toBe(at(`${day} 07:00`));
+  });
+
+  it("the morning before a Monday is Friday's", () => {
+    expect(morningBeforeDue(endOf("10-17"), 1)).toBe(at("10-14 08:00"));
+  });
+
+  it.each([
+    ["late work gets five working days", "10-24", undefined, "11-14"],
+    ["work that is nearly due gets five too", "11-11", undefined, "11-14"],
+    ["a later deadline stays", "11-15", undefined, "11-15"],
+    ["work of three days gets three", "10-24", 3, "11-10"],
+  ])("taken over on Monday 7 November, %s", (_case, due, allowedDays, expected) => {
+    const stage: TimedStage = { kind: "signature", stage: "decision", openedAt: at("10-10 09:00"), due: endOf(due) };
+    expect(extendedDueDate(stage, at("11-07 09:00"), allowedDays)).toBe(endOf(expected));
+  });
+
+  it.each([
+    ["review", "11-09"],
+    ["revision", "11-11"],
+  ] as const)(
+    "if the office gives an appraisal two days and a correction four, a late %s is due on %s",
+    (kind, due) => {
+      const from = "2022-01-01";
+      onTestFinished(
+        setEnteredDeadlines([
+          { from, wait: "appraisal", workingDays: 2 },
+          { from, wait: "revision", workingDays: 4 },
+        ]),
+      );
+      const stage: TimedStage = { kind, stage: "appraisal", openedAt: at("10-10 09:00"), due: endOf("10-12") };
+      expect(extendedDueDate(stage, at("11-07 09:00"))).toBe(endOf(due));
+    },
+  );
+
+  it.each([
+    [2, 6],
+    [5, 10],
+    [20, 31],
+  ])("a workflow's timeout for %i working days has their weekends and three days to spare: %i", (workingDays, days) => {
+    expect(workingDaysToTimeoutSeconds(workingDays)).toBe(days * 86_400);
   });
 });

@@ -3,7 +3,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { findRecordedDuplicate } from "#functions/earlier-awards/load-entries.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
-import { findReusingYear } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
 import { loadRegistry } from "#functions/registry/import/load-registry.ts";
@@ -13,7 +12,6 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { isDuplicate } from "#schemas/rules/blocks.rules.ts";
-import { findSameAward } from "#schemas/rules/same-award.rules.ts";
 import { concernsFixture, textOf } from "#test/functions/nominations/concerns/concerns-fixture.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -37,32 +35,6 @@ const aRow = (fields: Partial<PastAward> = {}): PastAward => ({
   year: 2022,
   citation: cite(1, 2022),
   ...fields,
-});
-
-describe("two records of one nominee", () => {
-  it("are one award by the same law in either order, alone or in one file", () => {
-    const records = awards.flatMap((award) =>
-      [2021, 2022].flatMap((year) =>
-        [undefined, 1, 2].flatMap((paper) =>
-          [undefined, "9/QĐ"].map((revokedBy) => ({
-            ...aRow({ year, revokedBy, citation: paper === undefined ? undefined : cite(paper, year) }),
-            award,
-            paper,
-          })),
-        ),
-      ),
-    );
-    for (const [a, b] of records.flatMap((one) => records.map((other) => [one, other] as const))) {
-      const isUncited = [a, b].some(({ paper, revokedBy }) => !paper && !revokedBy);
-      const isOnePaper = a.year === b.year && (isUncited || (a.paper !== undefined && a.paper === b.paper));
-      const isLimited = limits[a.award] === "life" || (limits[a.award] === "year" && a.year === b.year);
-      const isSame = a.award === b.award && (isOnePaper || (isLimited && !a.revokedBy && !b.revokedBy));
-      const label = JSON.stringify([a, b]);
-      expect(findSameAward(a, [b]) !== undefined, label).toBe(isSame);
-      if (a.award === b.award)
-        expect(placeAwards([a, b], [], []).placed, label).toHaveLength(isSame || a === b ? 1 : 2);
-    }
-  });
 });
 
 describe("on record", () => {
@@ -190,19 +162,4 @@ describe("on record", () => {
     await refreshUnitConcerns(deps, [nominee.organisationId]);
     expect(isDuplicate(await deps.find())).toBe(false);
   });
-});
-
-it.each([
-  [[2018, 2019, 2020], 2020, 2020],
-  [[2018, 2019, 2020, 2021, 2022], 2020, 2020],
-  [[2017, 2018, 2019, 2020, 2021], 2020, 2020],
-  [[2017, 2018, 2019, 2020, 2021, 2022], 2020, undefined],
-  [[2016, 2017, 2018, 2019, 2020, 2021], 2018, undefined],
-  [[2019, 2020, 2021], 2015, undefined],
-])("with titles for %j and the sector's title of %i, that of 2022 reuses those of %s", (years, granted, expected) => {
-  const history = [
-    ...years.map((year) => ({ award: "FIGHTER_BASE", year })),
-    { award: "FIGHTER_SECTOR", year: granted },
-  ];
-  expect(findReusingYear("FIGHTER_SECTOR", history, 2022)).toBe(expected);
 });

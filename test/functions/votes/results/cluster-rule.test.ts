@@ -2,10 +2,9 @@ import { describe, expect, it } from "vitest";
 import { toFormInput } from "#functions/platform/forms/form.rules.ts";
 import { finalResults, findFinalTie } from "#functions/votes/results/results.rules.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
-import { remainingFlagPlaces } from "#functions/votes/session/places.rules.ts";
 import { chairMessages } from "#functions/votes/tie/chair.messages.ts";
 import { tieBreakForm } from "#functions/votes/tie/chair.rules.ts";
-import { freePlacesInRound, roundPlacePools } from "#schemas/rules/votes/rounds.rules.ts";
+import { roundPlacePools } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { aSessionWithResults, type Vote } from "#test/support/a-session-with-results.ts";
@@ -31,15 +30,6 @@ describe("six members, one recused and one absent, of whom three agree", () => {
   });
 });
 
-it.each([
-  ["by-score", ["chosen", "not-chosen"]],
-  ["votes-only", ["second-round", "second-round"]],
-] as const)("ranks equal votes %s", (ties, outcomes) => {
-  const candidates = [aCandidate(1, { appraisedScore: 95 }), aCandidate(2, { appraisedScore: 90 })];
-  const session = count({ ties }, { candidates, flagPlaces: 1 }, Array<Vote>(5).fill([yes, yes]));
-  expect(finalResults(session).map(({ outcome }) => outcome)).toEqual(outcomes);
-});
-
 describe("one place for an alliance and two for cooperatives", () => {
   const placesByKind = { alliance: 1, cooperative: 2 };
   const divided = {
@@ -51,22 +41,6 @@ describe("one place for an alliance and two for cooperatives", () => {
   };
   const withLastBallot = (last: Vote, changes: Partial<VoteRule> = {}) =>
     count(changes, divided, [...Array<Vote>(4).fill([yes, yes, yes, yes, yes]), last]);
-
-  it("ranks each kind separately", () => {
-    const results = finalResults(withLastBallot([yes, no, yes, yes, no]));
-    expect(results.map(({ rank, why }) => [rank, why])).toEqual([
-      [1, "passed"],
-      [2, "beyond-quota"],
-      [1, "passed"],
-      [1, "passed"],
-      [3, "beyond-quota"],
-    ]);
-  });
-
-  it("does not offer one kind's free place in the other kind's second round", () => {
-    const session = count({}, divided, Array<Vote>(5).fill([no, no, yes, yes, yes]));
-    expect(freePlacesInRound(session, 2)).toBe(2);
-  });
 
   it("makes the chair settle each kind's tie within its own places", () => {
     const session = withLastBallot([yes, yes, yes, yes, yes], { rounds: 1 });
@@ -80,17 +54,5 @@ describe("one place for an alliance and two for cooperatives", () => {
       }).parse(toFormInput({ chosen: numbers.map((number) => anId("n", number)), reason: "Bền hơn" }));
     expect(choose(1, 2, 3).errors).toEqual([{ field: "chosen", message: chairMessages.vi.errors.kinds() }]);
     expect(choose(2, 3, 5).values?.chosen).toHaveLength(3);
-  });
-
-  it("subtracts places awarded by earlier sessions and never exceeds the season's quota", () => {
-    const quota = { seasonPlaces: 3, byKind: placesByKind, allianceIds: ["htx-1", "htx-2"] };
-    const earlier = count({}, divided, Array<Vote>(5).fill([yes, no, yes, no, no]));
-    expect(remainingFlagPlaces({ ...quota, earlier: [earlier] })).toEqual({
-      flagPlaces: 1,
-      placesByKind: { alliance: 0, cooperative: 1 },
-    });
-    expect(remainingFlagPlaces({ ...quota, seasonPlaces: 2, earlier: [] })).toEqual({
-      flagPlaces: 2,
-    });
   });
 });

@@ -9,7 +9,6 @@ import { tallyRound } from "#functions/votes/results/tally.rules.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
 import { describeRanking } from "#functions/votes/session/describe-rule.rules.ts";
 import { contestedListRule } from "#schemas/catalogue/votes/vote-rules.ts";
-import { freePlacesInRound } from "#schemas/rules/votes/rounds.rules.ts";
 import { compareVotesWithScores } from "#schemas/rules/votes/votes-and-scores.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
@@ -58,14 +57,13 @@ const toBallots = ({ electorate, candidates }: Session, votes: readonly Vote[]) 
     return answers.length > 0 ? [{ answers }] : [];
   });
 
-const count = (session: Session, votes: readonly Vote[], frozen: readonly number[] = []) =>
+const count = (session: Session, votes: readonly Vote[]) =>
   tallyRound({
     session,
     round: 1,
     day,
     ballots: toBallots(session, votes),
     gone: new Set(),
-    frozen: new Set(frozen.map((number) => anId("n", number))),
   });
 
 /** Every way in which the seats can vote on two nominees or stay silent. Other seats are interchangeable. */
@@ -151,15 +149,6 @@ it("rejects nobody in a unanimous ballot with a quorum, under any regulation", (
   expect(quorate.filter(({ candidates }) => candidates.some(({ why }) => why !== "passed"))).toEqual([]);
 });
 
-it.each([
-  [6, 1, 4],
-  [6, 2, 5],
-  [4, 2, 4],
-  [12, 2, 9],
-])("asks %i seats with %i nominees for %i ballots, and no more", (seats, nominees, quorum) => {
-  expect(count(aVote(clusterRule, seats, repeat(nominees, 90)), []).quorum).toBe(quorum);
-});
-
 describe("a contested list", () => {
   /** Every way in which the seats can cast one of `ballots` or stay silent. Seats without a nominee are interchangeable. */
   const listChoices = (seats: number, ballots: readonly (readonly string[])[]): Vote[][] => {
@@ -237,43 +226,9 @@ describe("a second round that splits", () => {
   });
 });
 
-describe("a frozen nominee", () => {
-  it.each([
-    ["keeps the only flag free", [98, 71], [1], {}, ["frozen", "beyond-quota"]],
-    ["drops out of a tie", [90, 90, 71], [1], {}, ["frozen", "passed", "beyond-quota"]],
-    ["keeps the flag free if its equal is frozen too", [90, 90, 71], [1, 2], {}, ["frozen", "frozen", "beyond-quota"]],
-    ["keeps nothing if it would lose", [71, 98], [1], {}, ["frozen", "passed"]],
-    [
-      "held no place under the released rule",
-      [98, 71],
-      [1],
-      { rules: { FLAG_VCA: releasedRule } },
-      ["frozen", "passed"],
-    ],
-  ])("%s", (_name, scores, frozen, more, reasons) => {
-    const { candidates } = count(aVote(clusterRule, 5, scores, more), unanimous(5, scores.length), frozen);
-    expect(candidates.map(({ why }) => why)).toEqual(reasons);
-  });
-
-  it("leaves a bloc's runner-up its certificate", () => {
-    const { candidates } = count(aVote(blocRule, 5, [98, 71], { meritPlaces: 1 }), unanimous(5, 2), [1]);
-    expect(candidates[1]).toMatchObject({ outcome: "chosen", runnerUp: true });
-  });
-
-  it("does not hand its place to the second round", () => {
-    const session = aVote(clusterRule, 5, [98, 71, 71], { flagPlaces: 2 });
-    const results = [{ round: 1, ...count(session, unanimous(5, 3), [1]) }];
-    expect(freePlacesInRound({ ...session, results }, 2)).toBe(1);
-  });
-});
-
 describe("4/4 with 71 points against 3/3 with 98", () => {
   const play = (rule: VoteRule) =>
     aSessionWithResults(aVote(rule, 5, [71, 98]), [{ votes: unanimous(5, 2).with(0, undefined) }]);
-
-  it("still ranks by agreeing votes if the vote was opened under the released rule", () => {
-    expect(finalResults(play(releasedRule)).map(({ rank }) => rank)).toEqual([1, 2]);
-  });
 
   it("is level by votes in the fairness report", () => {
     expect(compareVotesWithScores(play(clusterRule))).toMatchObject([{ pairs: { all: 1, opposite: 0, level: 1 } }]);

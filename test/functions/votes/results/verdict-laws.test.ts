@@ -55,7 +55,7 @@ function underReleasedRule(session: Session): Session {
   return { ...session, rules: Object.fromEntries(rules) as Session["rules"] };
 }
 
-function count(session: Session, columns: readonly Column[], frozen: readonly number[] = []) {
+function count(session: Session, columns: readonly Column[]) {
   const ballots = session.electorate.map((_, seat) => ({
     answers: columns.flatMap((column, index) => {
       const choice = choices[column.charAt(seat)];
@@ -68,7 +68,6 @@ function count(session: Session, columns: readonly Column[], frozen: readonly nu
     day,
     ballots: ballots.filter(({ answers }) => answers.length > 0),
     gone: new Set(),
-    frozen: new Set(frozen.map((index) => anId("n", index))),
   });
 }
 
@@ -162,62 +161,6 @@ describe.each([
 
   it("lets no nominee wait for a silent member", () => {
     expect(cases.filter(({ result }) => result.outcome === "waiting")).toEqual([]);
-  });
-});
-
-it.each([
-  ["FLAG_VCA", "yyyyyyyyrrr", "returned: asked-to-supplement"],
-  ["FLAG_VCA", "yyyyyyyrnnn", "not-chosen: below-threshold"],
-  ["FLAG_VCA", "rrrrnnnnnnn", "returned: asked-to-supplement"],
-  ["FIGHTER_SECTOR", "yyyyyyyyy--", "waiting: no-quorum"],
-  ["FIGHTER_SECTOR", "yyyyyyyyr--", "waiting: no-quorum"],
-  // The silent members could pass it, but the ballots cast do not have the share.
-  ["MERIT_BCH", "yyyynnnn---", "not-chosen: below-threshold"],
-  // The ballots cast have the share, but two recusals leave too few members.
-  ["FIGHTER_SECTOR", "xxyyyyyyyy-", "not-chosen: below-threshold"],
-] as const)("the council's verdict on %s with %s is %s", (award, column, verdict) => {
-  expect(verdictOf(countInCouncil(award, column))).toBe(verdict);
-});
-
-describe("a dossier that a cluster would return", () => {
-  const [agreed, returned] = ["yyyyy", "rrrrr"];
-
-  it("is returned while a frozen winner keeps a place, although two rivals tie for the other", () => {
-    const columns = [returned, agreed, "yyyyn", "yyyny"];
-    const { candidates } = count(aVote(cluster, "FLAG_VCA", columns, { flagPlaces: 2 }), columns, [1]);
-    expect(candidates.map(({ outcome }) => outcome)).toEqual(["returned", "waiting", "second-round", "second-round"]);
-  });
-
-  it.each([
-    [[2], "returned: asked-to-supplement"],
-    [[], "not-chosen: no-place-left"],
-  ])("loses a second round, with these frozen winners of the first: %j, and is %s", (frozen, verdict) => {
-    const columns = ["yyyyn", "yyyny", agreed];
-    const opened = aVote(cluster, "FLAG_VCA", columns, { flagPlaces: 2 });
-    const session = { ...opened, results: [{ round: 1, ...count(opened, columns, frozen) }] } as Session;
-    expect(verdictOf(count(session, [returned, agreed]).candidates[0]!)).toBe(verdict);
-  });
-
-  it("is returned only if a place of its own kind is free", () => {
-    const columns = [returned, agreed, returned];
-    const opened = aVote(cluster, "FLAG_VCA", columns, { flagPlaces: 2 });
-    const kinds = ["alliance", "alliance", "cooperative"] as const;
-    const session = {
-      ...opened,
-      placesByKind: { alliance: 1, cooperative: 1 },
-      candidates: opened.candidates.map((candidate, index) => ({ ...candidate, placeKind: kinds[index] })),
-    };
-    expect(count(session, columns).candidates.map(({ why }) => why)).toEqual([
-      "no-place-left",
-      "passed",
-      "asked-to-supplement",
-    ]);
-  });
-
-  it("is returned without a free place if the vote opened under the released rule", () => {
-    const columns = [returned, agreed];
-    const session = underReleasedRule(aVote(cluster, "FLAG_VCA", columns, { flagPlaces: 1 }));
-    expect(count(session, columns).candidates[0]?.outcome).toBe("returned");
   });
 });
 

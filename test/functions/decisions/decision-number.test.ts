@@ -1,9 +1,15 @@
+// The expected values come from Nghị định 30/2020, Appendix I, by which a number under ten has a leading zero, and from
+// "Public pages" in functions/audit/README.md.
+
 import { describe, expect, it } from "vitest";
 import {
   compareDecisionNumbers,
+  compareLatestFirst,
   formatDecisionNumber,
+  numberClaimKey,
   parseDecisionNumber,
   parseYear,
+  readDecisionNumber,
   verifyPathForCitation,
 } from "#schemas/rules/decisions/decision-number.rules.ts";
 
@@ -40,13 +46,13 @@ describe("the number of a decision", () => {
     ["01/QĐ-LMHTXVN ngày 20-10-2022", { number: 1, year: 2022 }],
     ["178/Q\u0110-LMHTXVN".normalize("NFD"), { number: 178 }],
   ])("parses «%s»", (formInput, expected) => {
-    expect(parseDecisionNumber(formInput)).toEqual(expected);
+    expect(parseDecisionNumber(formInput)).toStrictEqual(expected);
   });
 
   it.each(["", "0", "abc", "-5", "1e3", "203ab", "203đ", "0a", "424/QĐ-UBND", "1 2", "1234567", "5/6"])(
     "does not guess at «%s»",
     (formInput) => {
-      expect(parseDecisionNumber(formInput)).toEqual({});
+      expect(parseDecisionNumber(formInput)).toStrictEqual({});
     },
   );
 
@@ -64,6 +70,27 @@ describe("the number of a decision", () => {
   it("has a verification path without leading zeros", () => {
     expect(verifyPathForCitation("05/QĐ-LMHTXVN", "2022-10-10")).toBe("/verify/5/2022");
     expect(verifyPathForCitation("05a/QĐ-LMHTXVN", "2022-10-10")).toBe("/verify/5a/2022");
+  });
+
+  it.each([
+    [203, "numbers/2022/000203.json"],
+    ["203a", "numbers/2022/000203a.json"],
+  ])("%s of 2022 is claimed as %s, which reads back", (number, key) => {
+    expect(numberClaimKey(number, 2022)).toBe(key);
+    expect(readDecisionNumber(key.slice("numbers/2022/".length, -".json".length))).toBe(number);
+  });
+
+  it.each([
+    ["a paper without a number", {}, { number: 9, date: "2022-10-10" }],
+    [
+      "a later year, in which the numbers began again",
+      { number: 1, date: "2023-01-03" },
+      { number: 900, date: "2022-12-30" },
+    ],
+    ["a year's higher number, whatever its day", { number: 10, date: "2022-10-03" }, { number: 9, date: "2022-10-10" }],
+  ])("a list begins with %s", (_case, first, second) => {
+    expect(compareLatestFirst(first, second)).toBeLessThan(0);
+    expect(compareLatestFirst(second, first)).toBeGreaterThan(0);
   });
 
   it("sorts a lettered number after its plain one", () => {
