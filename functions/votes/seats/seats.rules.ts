@@ -102,20 +102,17 @@ type Substitution = {
   readonly mandates: readonly Pick<Mandate, "memberId" | "deputyId" | "email" | "recusedFrom">[];
 };
 
-/** The reasons that can prevent a seat's new holder from voting in the current round. */
-const successionObstacles = [
-  "is-member",
-  "is-deputy",
-  "not-asked",
-  "may-judge-nobody",
-  "not-secret",
-  "one-hand",
-] as const;
 /**
  * Why a seat's new holder cannot vote in the current round. `not-asked`: the seat was not invited to it. `one-hand`:
  * one person has handed over too many seats.
  */
-export type SuccessionObstacle = (typeof successionObstacles)[number];
+export type SuccessionObstacle =
+  | "is-member"
+  | "is-deputy"
+  | "not-asked"
+  | "may-judge-nobody"
+  | "not-secret"
+  | "one-hand";
 
 /**
  * Returns why a seat's new holder cannot vote in the current round, or undefined if they can. Ensures that no one votes
