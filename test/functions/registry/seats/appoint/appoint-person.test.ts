@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { verifySeats } from "#functions/audit/verify/verify-seats.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { Forbidden } from "#functions/platform/pure/errors.ts";
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -11,6 +11,7 @@ import type { RoleName } from "#schemas/registry/registry.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { visitNational } from "#test/support/one-province.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
 import { seatChangeDriver } from "../../seat-change-fixture.ts";
@@ -43,6 +44,14 @@ it("lets the province's reviewer appoint a cooperative's officer, once and with 
   ]);
   const log = await deps.seatChanges.listEvents();
   expect(log.at(-1)).toMatchObject({ kind: "appointed", actor: { personId: "lan" } });
+});
+
+it("does not let a reviewer appoint an officer in another province's cooperative", async () => {
+  const appointInGiaLai = (who: string) => appoint("htx-gia-lai", "officer", "mai@gialai.example", who);
+  await withoutWrites(deps, () => expect(appointInGiaLai("lan")).rejects.toThrow(NotFound));
+
+  expect((await appointInGiaLai("binh")).status).toBe(303);
+  expect(await holderEmails("htx-gia-lai", "officer")).toEqual(["mai@gialai.example"]);
 });
 
 it("lets only an administrator grant roles other than officer", async () => {
