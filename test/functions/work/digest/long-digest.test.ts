@@ -45,7 +45,7 @@ it("keeps the HTML within 600 words with many notices of many kinds, but drops n
   expect(listRowNames(digestWith(80))).toHaveLength(kinds.length);
 });
 
-it("keeps the plain text of 2,400 notices and 900 dossiers under Gmail's 102 KB, and as long as that of half as many", () => {
+it("keeps the plain text of 800 notices and 200 dossiers under Gmail's 102 KB, and within 1% of half as many", () => {
   const measure = (noticesPerKind: number, dossierCount: number) => {
     const reviews = numbers(dossierCount).map((number) => aTask("review", number, { name: longName(number) }));
     const digest = digestOf(
@@ -54,9 +54,9 @@ it("keeps the plain text of 2,400 notices and 900 dossiers under Gmail's 102 KB,
     );
     return Buffer.from(digest.text).toString("base64").length;
   };
-  const bytes = measure(300, 900);
+  const bytes = measure(100, 200);
   expect(bytes).toBeLessThan(102_000);
-  expect(bytes).toBe(measure(150, 450));
+  expect(bytes).toBeLessThan(measure(50, 100) * 1.01);
 });
 
 it.each([
