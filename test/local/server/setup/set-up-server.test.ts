@@ -1,8 +1,9 @@
 // @module-tag premerge
 
-import { rmSync, statSync } from "node:fs";
+import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { codeRoot } from "#infra/installation.ts";
 import { paths } from "#infra/local/host/server/setup/machine.ts";
 import { setUpServer } from "#infra/local/host/server/setup/set-up-server.ts";
 import { readSettingsFile } from "#infra/local/host/server/setup/settings-file.ts";
@@ -19,6 +20,12 @@ async function createConfigured(settings = {}) {
 
 function expectNotStarted({ hasRun, has }: Awaited<ReturnType<typeof createTestMachine>>) {
   expect([hasRun("systemctl enable"), hasRun("systemctl restart"), has(paths.job)]).toEqual([false, false, false]);
+}
+
+/** The lines of setup's output that the manual shows. */
+function readSampleOutput(): string {
+  const manual = readFileSync(join(codeRoot, "infra/local/host/server/README.md"), "utf8");
+  return /(?<=```text\n).*?(?=\n *```)/su.exec(manual)![0].replaceAll(/^ +/gmu, "");
 }
 
 it("sets up a new system from answers, and asks again after each wrong one", async () => {
@@ -44,6 +51,7 @@ it("sets up a new system from answers, and asks again after each wrong one", asy
   expect(read(paths.caddyfile)).toMatch(/^suyton\.coop\.example \{.*Hỗ trợ: 024 1234 5678\./msu);
   expect(printed.join("\n")).not.toMatch(/s3cret|mistyped/u);
   expect(inbox.mails.map(({ to }) => to)).toEqual(["operator@coop.example"]);
+  expect(printed.join("\n").replace(/(?<=^System )\w{8}/mu, "3fa9c01e")).toContain(readSampleOutput());
   expect(hasRun(`${paths.wrapper} copy ${paths.backup} ${COPY_TO}`)).toBe(true);
 });
 
