@@ -45,13 +45,24 @@ export function nextSeasonForm(previous: Season, campaigns: readonly Campaign[])
       // A name without a year would duplicate that of the ended campaign.
       campaignName: withNextYear(endedCampaign.name) === endedCampaign.name ? "" : withNextYear(endedCampaign.name),
       campaignFrom: yearLater(endedCampaign.from),
-      campaignUntil: closes,
+      campaignUntil: suggestCampaignEnd(endedCampaign, year, closes),
     }),
     flags: String(previous.flagsPerCluster),
     awards: previous.awards,
     published: String(previous.daysPublished ?? ""),
     pledge: pledgeSetting(previous),
   };
+}
+
+/**
+ * Moves a campaign's own end on by a year. One that ended with its season gets the rest of the judged year, so that the
+ * new season's last day can still move.
+ */
+function suggestCampaignEnd({ until }: Campaign, year: number, closes: LocalDate): LocalDate {
+  if (until !== undefined && yearLater(until) > closes) return yearLater(until);
+
+  const yearEnd = `${year}-12-31`;
+  return yearEnd > closes ? yearEnd : closes;
 }
 
 /** The year after a leap year has no 29 February. */
