@@ -9,7 +9,7 @@ import { changingList, describeMeetingErrors, meetingFields, validateMeeting } f
 import { timeField } from "../schedule-fields.rules.ts";
 import { listCandidateFacts } from "../view/candidate-facts.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
-import type { SessionForm } from "./session-form.rules.ts";
+import { maxTitleChars, type SessionForm } from "./session-form.rules.ts";
 
 const { maxAgendaLines, maxAgendaLineLength, maxExplanationLength } = sessionRules;
 
@@ -40,7 +40,7 @@ export function openSessionForm(
         label: messages.name,
         hint: messages.nameHint,
         error: messages.errors["title-missing"](),
-        maxChars: 200,
+        maxChars: maxTitleChars,
       }),
       nominations: changingList({
         label: messages.nominations,

@@ -42,6 +42,7 @@ import {
   type SessionForm,
   type SessionFormError,
   suggestClosingDay,
+  suggestSessionNote,
   suggestSessionTitle,
 } from "./session-form.rules.ts";
 import { openSession } from "./start-session.ts";
@@ -85,15 +86,20 @@ export async function openSessionRoute(deps: OpenSessionDeps, request: OpenSessi
   return answerPostedForm(deps, { request, season, body, waiting });
 }
 
-function showBlankForm(deps: OpenSessionDeps, context: FormContext): Promise<Reply> {
+async function showBlankForm(deps: OpenSessionDeps, context: FormContext): Promise<Reply> {
   const { request, season, body, waiting } = context;
+  const eligibility = await loadEligibility(deps, context, []);
+  const eligibleIds = new Set(eligibility.eligible.map(({ nominationId }) => nominationId));
+  const listed = waiting.nominations.filter(({ id }) => eligibleIds.has(id));
+
   const blank = openSessionForm(request.pageContext.language).blank({
-    title: suggestSessionTitle({ season, body: body.kind }),
-    date: suggestClosingDay(deps.clock.now()),
+    title: suggestSessionTitle({ season, body: body.kind, earlierCount: waiting.summaries.length }),
+    note: suggestSessionNote(listed, waiting.summaries),
+    date: suggestClosingDay(season, listed, deps.clock.now()),
     time: "17:00",
     nominations: waiting.nominations.map(({ id }) => id),
   });
-  return showForm(deps, context, deps.random.id("s"), blank, 200);
+  return renderForm(deps, context, eligibility, { formId: deps.random.id("s"), state: blank, status: 200 });
 }
 
 function answerPostedForm(deps: OpenSessionDeps, context: FormContext<WaitingListWithHistory>): Promise<Reply> {
@@ -103,7 +109,7 @@ function answerPostedForm(deps: OpenSessionDeps, context: FormContext<WaitingLis
   return serveForm(request, {
     form: openSessionForm(request.pageContext.language),
     isGoingBack: readStep(request) === "edit",
-    show: (state, status) => showForm(deps, context, id, state, status),
+    show: (state, status) => showPostedForm(deps, context, { formId: id, state, status }),
     save: (values, posted) => {
       const opening = { id, season, body, waiting, openedBy: request.viewer.person.id, form: toSessionForm(values) };
       return previewOrOpen(deps, context, opening, posted);
@@ -123,7 +129,7 @@ async function previewOrOpen(
   const { request } = context;
   const refuse = (errors: readonly SessionFormError[]) => {
     const state = { ...posted, errors: explainErrors(errors, request.pageContext.language) };
-    return showForm(deps, context, opening.id, state, 422);
+    return showPostedForm(deps, context, { formId: opening.id, state, status: 422 });
   };
 
   const asksToOpen = readStep(request) === "open";
@@ -185,17 +191,25 @@ async function showPreview(
 const bodyDisplayName = ({ request, body }: FormContext): string =>
   body.kind === "council" ? voteMessages[request.pageContext.language].council : body.cluster.name;
 
-async function showForm(
-  deps: Pick<Deps, "clock" | "nominations" | "registry">,
+type FormDeps = Pick<Deps, "clock" | "nominations" | "registry">;
+type FormReply = { readonly formId: string; readonly state: FormState; readonly status: number };
+
+async function showPostedForm(deps: FormDeps, context: FormContext, reply: FormReply): Promise<Reply> {
+  const { input, errors } = reply.state;
+  const selectedIds = errors.length > 0 ? input.getAll("nominations") : [];
+  return renderForm(deps, context, await loadEligibility(deps, context, selectedIds), reply);
+}
+
+const loadEligibility = (deps: FormDeps, { season, body, waiting }: FormContext, selectedIds: readonly string[]) =>
+  checkSessionEligibility(deps, season, body, waiting, { day: toLocalDate(deps.clock.now()), selectedIds });
+
+function renderForm(
+  { clock }: FormDeps,
   context: FormContext,
-  formId: string,
-  { input, errors }: FormState,
-  status: number,
+  eligibility: SessionEligibility,
+  { formId, state: { input, errors }, status }: FormReply,
 ): Promise<Reply> {
   const { request, season, body, waiting } = context;
-  const day = toLocalDate(deps.clock.now());
-  const selectedIds = errors.length > 0 ? input.getAll("nominations") : [];
-  const eligibility = await checkSessionEligibility(deps, season, body, waiting, { day, selectedIds });
   const { eligible, ineligible, electorate, unrepresented, rules } = eligibility;
 
   const mayRecordMeeting =
@@ -214,7 +228,7 @@ async function showForm(
     ineligible,
     electorate,
     invitedCount: roundVoters(wholeList, 1).length,
-    quorum: roundQuorum(wholeList, 1, day),
+    quorum: roundQuorum(wholeList, 1, toLocalDate(clock.now())),
     form: { ...blank, input, errors },
   };
   return htmlReply(request.pageContext, OpenSessionPage, props, status);

@@ -256,4 +256,9 @@ export const openingMessages = defineMessages({
 export const suggestedTitle = {
   lead: { cluster: "Bình xét, suy tôn", council: "Xét" },
   general: (year: number) => `khen thưởng năm ${year}`,
+  number: (number: number) => ` (phiên ${number})`,
 };
+
+/** A member who holds the receipt of an earlier vote would otherwise think that she has voted. */
+export const voteAgainNote =
+  "Danh sách có hồ sơ đã đưa ra ở một phiên trước. Phiếu của phiên đó không tính cho phiên này, nên ai đã bỏ phiếu cũng xin bỏ phiếu lại.";

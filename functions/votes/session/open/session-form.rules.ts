@@ -1,13 +1,15 @@
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { hasVisibleText, type Instant, Line, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { findCouncilDays } from "#schemas/rules/council-day.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { lowerFirst } from "#schemas/values/letter-case.ts";
 import { nextWorkingTime } from "#schemas/values/working-days.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import type { MeetingError, MeetingFormInput } from "../meeting-form.rules.ts";
 import { readTime } from "../schedule-fields.rules.ts";
-import { suggestedTitle } from "./opening.messages.ts";
+import { suggestedTitle, voteAgainNote } from "./opening.messages.ts";
 
 export type SessionForm = MeetingFormInput & {
   readonly title: string;
@@ -129,20 +131,43 @@ function validateClosingTime(closesAt: Instant | undefined, opensAt: Instant): S
 type TitleInput = {
   readonly season: Pick<Season, "name" | "year">;
   readonly body: Session["body"];
+  /** How many sessions the body has had in this season. A cancelled one counts, because its invitations were sent. */
+  readonly earlierCount?: number;
 };
 
+export const maxTitleChars = 200;
+
+/** Suggests a session title. From the second session on it has a number, so that no invitation reads like the last. */
+export function suggestSessionTitle({ earlierCount = 0, ...input }: TitleInput): string {
+  const number = earlierCount > 0 ? suggestedTitle.number(earlierCount + 1) : "";
+  return (
+    describeVote(input)
+      .slice(0, maxTitleChars - number.length)
+      .toWellFormed() + number
+  );
+}
+
 /**
- * Suggests a session title from the voting body and the season. It heads the emails, so it is Vietnamese in every
+ * Names a vote after the voting body and the season. It heads the emails, so it is Vietnamese in every
  * language. It does not repeat a verb that the season's name starts with, and leaves out the body's name, which is
  * always shown next to it.
  */
-export function suggestSessionTitle({ season: { name, year }, body }: TitleInput): string {
+function describeVote({ season: { name, year }, body }: TitleInput): string {
   const { lead, general } = suggestedTitle;
   const verb = /^(bình xét|suy tôn|xét)([ ,]|$)/iu;
   const subject = name.trim().replace(/^xét (?=tặng|khen thưởng|đề nghị)/iu, "");
   if (verb.test(subject)) return subject;
   if (/^(tặng|khen thưởng|đề nghị)/iu.test(subject)) return `${lead[body]} ${lowerFirst(subject)}`;
   return /^năm \d+$/iu.test(subject) ? `${lead[body]} ${general(year)}` : `${lead[body]}: ${subject}`;
+}
+
+/** Suggests the note that members must vote again, if an earlier session listed one of the nominations. */
+export function suggestSessionNote(
+  nominations: readonly Pick<ListedNomination, "id">[],
+  earlier: readonly Pick<SessionSummary, "listedIds">[],
+): string {
+  const listedIds = new Set(earlier.flatMap((session) => session.listedIds ?? []));
+  return nominations.some(({ id }) => listedIds.has(id)) ? voteAgainNote : "";
 }
 
 /** Parses a date and a time of day in Vietnam time (UTC+7). Returns undefined if either is invalid. */
@@ -158,6 +183,20 @@ export const toVietnamInstant = (day: LocalDate, time: string): Instant =>
 
 const defaultSessionDays = 5;
 
-/** Returns the default closing day for a new session: five days from now, moved to a working day. */
-export const suggestClosingDay = (now: Instant): LocalDate =>
-  toLocalDate(nextWorkingTime(addSeconds(now, defaultSessionDays * 86_400)));
+/**
+ * Suggests a session's closing day: five days from now, moved to a working day. A cluster closes earlier if its
+ * nominations would otherwise miss the council's meeting, and a day is left for that.
+ */
+export function suggestClosingDay(
+  season: Pick<Season, "councilMeets" | "daysPublished" | "id">,
+  nominations: readonly ListedNomination[],
+  now: Instant,
+): LocalDate {
+  const usualDay = toLocalDate(nextWorkingTime(addSeconds(now, defaultSessionDays * 86_400)));
+  const [earlierDay] = nominations
+    .flatMap((nomination) => findCouncilDays(season, nomination, now) ?? [])
+    .filter(({ goal, lastDay }) => goal !== undefined && toLocalDate(now) < lastDay && lastDay < usualDay)
+    .map(({ lastDay }) => lastDay)
+    .toSorted();
+  return earlierDay ?? usualDay;
+}

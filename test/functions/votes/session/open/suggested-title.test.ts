@@ -1,5 +1,9 @@
 import { expect, it } from "vitest";
-import { suggestClosingDay, suggestSessionTitle } from "#functions/votes/session/open/session-form.rules.ts";
+import {
+  maxTitleChars,
+  suggestClosingDay,
+  suggestSessionTitle,
+} from "#functions/votes/session/open/session-form.rules.ts";
 
 it.each([
   ["cluster", "Xét tặng Cờ thi đua năm 2022", "Bình xét, suy tôn tặng Cờ thi đua năm 2022"],
@@ -13,8 +17,14 @@ it.each([
   expect(suggestSessionTitle({ season, body })).toBe(title);
 });
 
+it("keeps the session's number in a title that is too long", () => {
+  const season = { name: "Đợt xét ".repeat(25), year: 2022 };
+  const title = suggestSessionTitle({ season, body: "cluster", earlierCount: 11 });
+  expect([title.length, title.endsWith(" (phiên 12)")]).toEqual([maxTitleChars, true]);
+});
+
 it("suggests a closing date on a working day", () => {
-  expect(suggestClosingDay("2022-10-10T03:00:00.000Z")).toBe("2022-10-17");
-  expect(suggestClosingDay("2022-10-12T03:00:00.000Z")).toBe("2022-10-17");
-  expect(suggestClosingDay("2022-10-13T03:00:00.000Z")).toBe("2022-10-18");
+  expect(suggestClosingDay({ id: "nam-2022" }, [], "2022-10-10T03:00:00.000Z")).toBe("2022-10-17");
+  expect(suggestClosingDay({ id: "nam-2022" }, [], "2022-10-12T03:00:00.000Z")).toBe("2022-10-17");
+  expect(suggestClosingDay({ id: "nam-2022" }, [], "2022-10-13T03:00:00.000Z")).toBe("2022-10-18");
 });

@@ -1,0 +1,69 @@
+// @module-tag premerge
+
+import { afterEach, describe, expect, it } from "vitest";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import type { StageName } from "#schemas/catalogue/stages.ts";
+import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+import { fillServedForm } from "#test/support/served-form.ts";
+
+let deps: Awaited<ReturnType<typeof voteFixture>>;
+afterEach(() => deps.close());
+
+async function readSuggestions() {
+  const query = new URLSearchParams({ season: "nam-2022", body: "cluster" });
+  const page = await openSessionRoute(deps, aSignedInRequest(signedInAs("an-lam-dong"), { query }));
+  return Object.fromEntries([...fillServedForm(page)].map(([name, value]) => [name, value.trim()]));
+}
+
+describe("a vote that is held twice", () => {
+  async function failQuorum() {
+    const sessionId = anId("s", 1);
+    await deps.open(1);
+    await deps.steps.invite({ sessionId, round: 1, taskToken: "waits" });
+    deps.setNow("2022-10-17T03:00:00.000Z");
+    await deps.steps.tally({ sessionId, round: 1 });
+    await deps.steps.announce({ sessionId });
+  }
+
+  it("has neither a number nor a note the first time", async () => {
+    deps = await voteFixture();
+    await deps.nominate(1, "kon-tum");
+    expect(await readSuggestions()).toMatchObject({ title: expect.not.stringContaining("phiên"), note: "" });
+  });
+
+  it("invites the members to a numbered session, and asks them to vote again", async () => {
+    deps = await voteFixture();
+    await deps.nominate(1, "kon-tum");
+    await failQuorum();
+
+    const { title = "", note = "" } = await readSuggestions();
+    await deps.open(2, { title, note, date: "2022-10-24" });
+    await deps.steps.invite({ sessionId: anId("s", 2), round: 1, taskToken: "waits" });
+    const invitation = deps.mails.findLast(({ link }) => link?.purpose === "ballot");
+    expect(invitation?.subject).toContain("(phiên 2)");
+    expect(invitation?.text).toMatch(/xin\sbỏ\sphiếu\slại/u);
+  });
+
+  it("asks nobody to vote again if all of its nominees are new", async () => {
+    deps = await voteFixture();
+    await deps.nominate(1, "kon-tum");
+    await deps.open(1);
+    await deps.nominate(2, "gia-lai");
+    expect(await readSuggestions()).toMatchObject({ title: expect.stringContaining("(phiên 2)"), note: "" });
+  });
+});
+
+it.each([
+  ["the last day that reaches the council", "2022-10-19", "13/10/2022"],
+  ["the usual day if that is in time", "2022-11-30", "17/10/2022"],
+  ["the usual day if the last one is today", "2022-10-14", "17/10/2022"],
+  ["the usual day if the last one has passed", "2022-10-12", "17/10/2022"],
+])("suggests that a cluster closes on %s", async (_day, councilMeets, date) => {
+  deps = await voteFixture({ councilMeets, daysPublished: 3 });
+  const stages: StageName[] = ["cluster-vote", "appraisal", "council-vote"];
+  await deps.nominate(1, "kon-tum", { route: stages.map((name) => ({ name, secondsToAnswer: 1_000 })) });
+  expect(await readSuggestions()).toMatchObject({ date });
+});
