@@ -5,14 +5,13 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { withCurrentRecusals } from "#functions/who-may-act/recusals.ts";
-import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
+import { manualReminderIds } from "#functions/work/digest/daily-digest.mails.ts";
 import { findStageWork } from "#functions/work/kinds.rules.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { isRemindable } from "#functions/work/stalls/help.rules.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { applyReminderLimit } from "./reminder-limit.ts";
@@ -80,9 +79,6 @@ export async function planReminder(deps: PlanDeps, nomination: Nomination): Prom
   ]);
   return [{ nomination, stage, work, people: responsible.map(({ person }) => person), others }];
 }
-
-const manualReminderIds = (personId: string, day: LocalDate): string[] =>
-  [1, 2, 3].map((attempt) => manualReminderId(personId, day, attempt));
 
 /**
  * Looks up which reminders were already sent today. A bounced one may be sent again, since the address may have been

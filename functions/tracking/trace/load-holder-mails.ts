@@ -1,5 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadRemindersOfDay } from "#functions/work/stalls/reminded-today.ts";
 import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { type HolderMails, listAskedHolders, selectHolderMails } from "./holder-mails.rules.ts";
 
 /** Loads the emails that ask a dossier's holders. They are stored under the dossier, its decision or their reader. */
@@ -11,17 +13,22 @@ export async function loadHolderMails(
   const holders = listAskedHolders(wait);
   if (!turn || holders.length === 0) return [];
 
-  const [ofDossier, ofDecision, ofReaders] = await Promise.all([
+  const holderIds = holders.map(({ id }) => id);
+  const [ofDossier, ofDecision, ofReaders, reminders] = await Promise.all([
     // The page's list makes the same query, so this costs no request.
     mailRecords.listBySubject(nomination.id),
     decision ? mailRecords.listLatestBySubject(decision.id) : [],
-    Promise.all(holders.map(({ id }) => mailRecords.listLatestBySubject(id))),
+    Promise.all(holderIds.map((id) => mailRecords.listLatestBySubject(id))),
+    // A holder gets one reminder a day, which may be stored under another of her dossiers.
+    loadRemindersOfDay(mailRecords, holderIds, toLocalDate(clock.now())),
   ]);
 
+  const listedIds = new Set([...ofDossier, ...ofReaders.flat()].map(({ id }) => id));
+  const otherReminders = reminders.filter(({ id }) => !listedIds.has(id));
   const mails = [
     ...ofDossier.filter(({ waiting }) => !waiting?.mayWait),
     ...ofDecision,
-    ...ofReaders.flat().map((mail) => ({ ...mail, subject: undefined })),
+    ...[...ofReaders.flat(), ...otherReminders].map((mail) => ({ ...mail, subject: undefined })),
   ];
   return holders.map((holder) => selectHolderMails(holder, mails, { since: turn.since, now: clock.now() }));
 }

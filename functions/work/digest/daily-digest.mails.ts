@@ -105,9 +105,14 @@ function appendCounts(subject: string, notices: readonly Mail[]): string {
   return subject.slice(0, maxSubjectLength - ending.length) + ending;
 }
 
+export const maxReminderAttempts = 3;
+
 /** The id of a person's manual reminder on a day. A later attempt is used only if the earlier ones bounced. */
 export const manualReminderId = (personId: string, day: LocalDate, attempt = 1): string =>
   `reminder-${personId}-${day.replaceAll("-", "")}-${attempt}`;
+
+export const manualReminderIds = (personId: string, day: LocalDate): string[] =>
+  Array.from({ length: maxReminderAttempts }, (_, index) => manualReminderId(personId, day, index + 1));
 
 /** Builds the desk's manual reminder: one email that lists all the given pending nominations. */
 export function manualReminderMail(facts: Addressed, waiting: readonly ListedWork[]): Mail {

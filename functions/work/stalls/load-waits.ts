@@ -15,9 +15,9 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey, signingSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { manualReminderId } from "../digest/daily-digest.mails.ts";
 import { findStageWork } from "../kinds.rules.ts";
 import { type DossierDeps, type KnownRecords, loadDossiers } from "../records/load-dossiers.ts";
+import { loadRemindersOfDay } from "./reminded-today.ts";
 import { type DossierWait, findUnreachedHolders } from "./stall.rules.ts";
 
 export type WaitDeps = DossierDeps & Pick<Deps, "clock" | "mailRecords">;
@@ -129,7 +129,7 @@ async function loadHolders(
     const ids = held.map(({ personId }) => personId);
     const [people, reminders] = await Promise.all([
       registry.findPeople(ids),
-      withReminders ? mailRecords.findMany([...new Set(ids)].map((id) => manualReminderId(id, today))) : [],
+      withReminders ? loadRemindersOfDay(mailRecords, [...new Set(ids)], today) : [],
     ]);
     const holders = held.flatMap((role) => {
       const person = people.find(({ id }) => id === role.personId);

@@ -1,5 +1,21 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import { manualReminderId, maxReminderAttempts } from "../digest/daily-digest.mails.ts";
+
+/** Loads every attempt of these people's manual reminders of a day. Only a bounce costs a further request. */
+export async function loadRemindersOfDay(
+  mailRecords: Deps["mailRecords"],
+  personIds: readonly string[],
+  day: LocalDate,
+  attempt = 1,
+): Promise<readonly MailRecord[]> {
+  if (personIds.length === 0 || attempt > maxReminderAttempts) return [];
+
+  const records = await mailRecords.findMany(personIds.map((id) => manualReminderId(id, day, attempt)));
+  const bouncedIds = records.filter(({ state }) => state === "bounced").map(({ personId }) => personId);
+  return [...records, ...(await loadRemindersOfDay(mailRecords, bouncedIds, day, attempt + 1))];
+}
 
 /**
  * Loads the reminder emails named in a query string. Other kinds are dropped, because some have confidential

@@ -117,6 +117,39 @@ describe("the holder's emails", () => {
   });
 });
 
+describe("a reminder from another dossier of the same holder", () => {
+  async function remindOfOther() {
+    const other = (await deps.nominations.find(anId("n", 2)))!;
+    const form = new URLSearchParams({ form: nominationFormId(other) });
+    await remindHolder(deps, aSignedInRequest(signedInAs("admin"), { method: "POST", params: { id: other.id }, form }));
+  }
+
+  beforeEach(async () => {
+    await nominateUnannounced();
+    goToDay(0, -6);
+    await deps.nominate(2);
+    goToDay(0);
+    await remindOfOther();
+  });
+
+  it("is listed without its subject", async () => {
+    const { dossier, trace, lastMail } = await readPages();
+    expect(trace).toContain("Hôm nay đã nhắc rồi");
+    expect(lastMail).toMatch(/^Đã gửi ngày 10\/10/u);
+    expect(dossier.text).not.toContain(outbox.sent.at(-1)!.subject);
+  });
+
+  it("counts if only its second attempt left", async () => {
+    await recordBounce(deps, { mailId: outbox.sent.at(-1)!.id });
+    goToDay(0, 1);
+    await remindOfOther();
+
+    const { trace, lastMail } = await readPages();
+    expect(trace).toContain("Hôm nay đã nhắc rồi");
+    expect(lastMail).toMatch(/^Đã gửi ngày 10\/10/u);
+  });
+});
+
 describe("while no email leaves", () => {
   beforeEach(() => {
     outbox.service.isDown = true;

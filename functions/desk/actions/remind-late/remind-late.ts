@@ -5,7 +5,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
-import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
+import { manualReminderIds } from "#functions/work/digest/daily-digest.mails.ts";
 import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { listSessionsInScope, loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -75,7 +75,9 @@ async function loadLateHolders(deps: RemindLateDeps, scope: OpenScope, language:
   const otherIds = new Set(holders.flatMap(({ people }) => people.map(({ id }) => id)));
   const toUnits = [...undelivered.values()]
     .flat()
-    .filter(({ id, personId }) => id === manualReminderId(personId, toLocalDate(now)) && !otherIds.has(personId));
+    .filter(
+      ({ id, personId }) => manualReminderIds(personId, toLocalDate(now)).includes(id) && !otherIds.has(personId),
+    );
   const isReminderQueued = queue.next !== undefined || toUnits.some(({ state }) => state === "pending");
   const units = { isReminderQueued, unreached: findUnreachedRecipients(toUnits, now) };
   const withUnits = holders.map((holder) => (holder.key === returnedHolder ? { ...holder, ...units } : holder));

@@ -3,8 +3,8 @@ import { findUnreachedRecipients } from "#functions/platform/mails/unreached.rul
 import type { Deps } from "#functions/ports/deps.ts";
 import type { UndeliveredMails } from "#functions/ports/mail.ts";
 import { listUnreachedOfSession } from "#functions/votes/turnout/unreached.rules.ts";
-import { manualReminderId } from "#functions/work/digest/daily-digest.mails.ts";
 import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
+import { loadRemindersOfDay } from "#functions/work/stalls/reminded-today.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Cluster, PersonRole, Season, Seat } from "#schemas/registry/registry.ts";
@@ -99,7 +99,7 @@ async function loadSeatHolder(
     registry.findPeople(ids),
     registry.findOrganisation(seat.organisationId),
     findLedCluster(registry, held, seasons),
-    mailRecords.findMany(isLate ? ids.map((id) => manualReminderId(id, today)) : []),
+    loadRemindersOfDay(mailRecords, isLate ? ids : [], today),
   ]);
 
   const isNational = seat.organisationId === nationalAllianceId;
