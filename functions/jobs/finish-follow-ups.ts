@@ -6,7 +6,7 @@ import { finishPaper } from "#functions/nominations/province-submission/finish-i
 import type { Deps } from "#functions/ports/deps.ts";
 import { finishAddressEvent } from "#functions/registry/people/finish-address-change.ts";
 import { finishSeatEvent } from "#functions/registry/seats/finish-seat-change.ts";
-import { finishProposalAnswer } from "#functions/registry/second-approval/lapse-proposal.ts";
+import { finishProposalAnswer } from "#functions/registry/second-approval/notify-of-result.ts";
 import { finishSeasonOpening } from "#functions/seasons/announce-season.ts";
 import { announcePlaces } from "#functions/seasons/edit/announce-places.ts";
 import { finishRescheduling } from "#functions/seasons/edit/season-drafts.ts";

@@ -146,3 +146,7 @@ export const SeatLogHead = z.object({
   sheets: z.array(z.object({ id: Id, provinces: z.array(z.string()) })).optional(),
 });
 export type SeatLogHead = z.infer<typeof SeatLogHead>;
+
+/** Whether all who were asked learn a proposal's answer: others can then decide about the seat of somebody who is away. */
+export const isResultAnnounced = ({ renewal, standsIn }: Proposal): boolean =>
+  renewal === "heads" || renewal === "council" || standsIn !== undefined;

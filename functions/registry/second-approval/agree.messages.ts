@@ -207,6 +207,7 @@ export const approvalMessages = defineMessages({
     },
     withdrawn: { title: "Đề nghị đã được rút", detail: "Đề nghị đã được rút lại; không có gì thay đổi." },
     own: {
+      approvers: (names: string) => `Những người trả lời được: ${names}.`,
       lead: (until: string) => `Đề nghị của ông/bà đã được gửi và đang chờ người thứ hai đồng ý, hạn ${until}.`,
       withdraw: "Rút đề nghị",
     },
@@ -438,6 +439,7 @@ export const approvalMessages = defineMessages({
       detail: "It was withdrawn before any answer; nothing has changed.",
     },
     own: {
+      approvers: (names: string) => `These people may answer: ${names}.`,
       lead: (until: string) => `Your proposal was sent. A second person must agree before ${until}.`,
       withdraw: "Withdraw the proposal",
     },

@@ -16,7 +16,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, buildAnswerEvent } from "./apply-proposal.ts";
 import { findAwardRefusalApprovers } from "./ask-for-award-refusal.ts";
-import { notifyCouncilOfResult } from "./lapse-proposal.ts";
+import { notifyOfResult } from "./notify-of-result.ts";
 import { proposalForm } from "./proposal-form.rules.ts";
 import { mailsByKind } from "./proposal-kinds.mails.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
@@ -52,7 +52,7 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
   if (isEnded) return seeOther(pageContext.path);
 
   // A repeated POST completes any follow-up that failed after the answer was stored.
-  await notifyCouncilOfResult(deps, proposal);
+  await notifyOfResult(deps, proposal);
   await followUpOnProposal(deps, proposal, from);
   return seeOther(pageContext.path);
 }
@@ -148,7 +148,7 @@ async function recordAnswer(
     throw error;
   }
 
-  await notifyCouncilOfResult(deps, answered);
+  await notifyOfResult(deps, answered);
   await followUpOnProposal(deps, answered, from);
 }
 

@@ -5,7 +5,7 @@ import type { Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { loadProposalState } from "./proposal-state.ts";
-import { markRenewed, proposalLapsedMail, proposalResultMail } from "./proposal.mails.ts";
+import { markRenewed, proposalLapsedMail } from "./proposal.mails.ts";
 import { buildApprovalMails, computeExpiry, proposalLogFacts } from "./propose-change.ts";
 
 type LapseDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry" | "seatChanges">;
@@ -68,23 +68,4 @@ async function renewProposal(deps: LapseDeps, lapsed: Proposal, proposer: Person
   const event = { kind: "proposal-renewed", at, actor: { kind: "system" }, facts } as const;
   await deps.seatChanges.save(proposal, event, mails.slice(0, maxQueuedMails));
   return mails;
-}
-
-/** Tells the council how a proposal ended for which it was asked. Idempotent. */
-export async function notifyCouncilOfResult(
-  { clock, mailer, registry }: Pick<Deps, "clock" | "mailer" | "registry">,
-  proposal: Proposal,
-): Promise<void> {
-  const { answer, renewal } = proposal;
-  if (!answer || renewal !== "council") return;
-  const members = await registry.listHoldersByRole("council-member", toLocalDate(clock.now()));
-  await mailer.send(...members.map(({ person }) => proposalResultMail(proposal, answer, person)));
-}
-
-export async function finishProposalAnswer(
-  deps: Pick<Deps, "clock" | "mailer" | "registry" | "seatChanges">,
-  proposalId: string,
-): Promise<void> {
-  const proposal = await deps.seatChanges.find(proposalId);
-  if (proposal) await notifyCouncilOfResult(deps, proposal);
 }

@@ -6,16 +6,18 @@ import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
+import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
 import { approvalMessages } from "./agree.messages.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
 
 const titleOf = (proposal: Proposal): string => approvalMessages.vi[changeKind(proposal)].title;
 
-const factsOf = ({ at, reason, refuses, renewal, seat, to }: Proposal): MailBlock => ({
+const factsOf = ({ at, reason, refuses, renewal, seat, standsIn, to }: Proposal): MailBlock => ({
   kind: "facts",
   rows: [
     ...(refuses ? [{ label: approvalMessages.vi.refusal.dossier, value: refuses.dossier }] : []),
-    ...(renewal ? [{ label: registryMessages.vi.roleNames[seat.role], value: to.name }] : []),
+    ...((renewal ?? standsIn) ? [{ label: registryMessages.vi.roleNames[seat.role], value: to.name }] : []),
+    ...(standsIn ? [standInRow(standsIn, "vi")] : []),
     { label: messages.reason, value: reason },
     { label: "Đề nghị lúc", value: formatDateTime(at, "vi") },
   ],
@@ -50,15 +52,24 @@ export function proposalLapsedMail(proposal: Proposal, to: Person, publicUrl: st
   ]);
 }
 
-/** Any one member could answer for the council, so all of them learn who did. */
-export function proposalResultMail(proposal: Proposal, answer: NonNullable<Proposal["answer"]>, to: Person): Mail {
+type Answer = NonNullable<Proposal["answer"]>;
+
+/** Any one of those who were asked could answer, so all of them learn who did. */
+export function proposalResultMail(proposal: Proposal, answer: Answer, to: Person): Mail {
   const verdict = { agreed: "đã đồng ý", refused: "không đồng ý", withdrawn: "đã rút" }[answer.given];
   return buildRoleMail("proposal-news", `proposal-result-${proposal.id}`, to, `Kết quả: ${titleOf(proposal)}`, [
-    paragraph(`${answer.by.name} ${verdict} đề nghị dưới đây của ${proposal.by.name}. Ông/bà không cần trả lời nữa.`),
+    paragraph(`${answer.by.name} ${verdict} đề nghị dưới đây của ${proposal.by.name}. Không ai cần trả lời nữa.`),
     factsOf(proposal),
     paragraph("Nếu thấy việc này bất thường, xin gọi ngay số điện thoại ở cuối thư."),
   ]);
 }
+
+/** It has the id of the general email, so that nobody gets both. */
+export const proposalAgreedMail = (proposal: Proposal, answer: Answer, proposer: Person): Mail =>
+  buildRoleMail("proposal-news", `proposal-result-${proposal.id}`, proposer, `Đã được đồng ý: ${titleOf(proposal)}`, [
+    paragraph(`${answer.by.name} đã đồng ý đề nghị dưới đây của ông/bà.`),
+    factsOf(proposal),
+  ]);
 
 export const markRenewed = (mail: Mail): Mail => ({
   ...mail,

@@ -36,6 +36,8 @@ type Props = ProposalView & {
   readonly form?: FormState;
   /** The viewer cannot answer, but may withdraw. */
   readonly isOwn?: boolean;
+  /** The names of those who may answer, for a viewer who may withdraw. */
+  readonly approvers?: readonly string[];
 };
 
 /** Renders a registry proposal with the form to approve or reject it, or its outcome once it is no longer pending. */
@@ -79,7 +81,7 @@ function OutcomePage(props: Props & { readonly state: Exclude<ProposalState, "wa
 
 function OwnProposalPage(props: Props) {
   const pageContext = usePageContext();
-  const { proposal } = props;
+  const { proposal, approvers = [] } = props;
   const { messages, changeMessages } = selectMessages(proposal, pageContext.language);
   const until = formatDateTime(proposal.expires, pageContext.language);
   const lead = proposal.refuses ? changeMessages.lead(proposal.by.name, until) : messages.own.lead(until);
@@ -88,6 +90,7 @@ function OwnProposalPage(props: Props) {
     <Layout title={changeMessages.title}>
       <PageHead title={changeMessages.title} lead={lead} />
       <ProposalDetails {...props} />
+      {approvers.length > 0 && <p>{messages.own.approvers(approvers.join("; "))}</p>}
       <OpenVoteNotice proposal={proposal} />
       <ConfirmStep action={pagePathname(pageContext)} kind="secondary" submitLabel={messages.own.withdraw} />
     </Layout>

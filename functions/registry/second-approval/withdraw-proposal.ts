@@ -6,10 +6,11 @@ import { findRemedyReturn } from "#functions/platform/remedies/remedy-return.rul
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findWithdrawalSeat } from "./find-withdrawal-seat.ts";
-import { notifyCouncilOfResult } from "./lapse-proposal.ts";
+import { notifyOfResult } from "./notify-of-result.ts";
 import { loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
 import { proposalLogFacts } from "./propose-change.ts";
@@ -49,7 +50,10 @@ export function withdrawProposal(
     if (method === "GET" || isAlreadyDecided) {
       const facts = { organisation: organisation?.name ?? "", fromName: from?.name, today: toLocalDate(at) };
       const status = method === "GET" ? 200 : 409;
-      return htmlReply(pageContext, ProposalPage, { proposal, state, ...facts, isOwn: true }, status);
+      // A refusal's approvers depend on its dossier, whose page names them.
+      const asked = state === "waiting" && !proposal.refuses ? await findSecondApprovers(deps, proposal) : [];
+      const approvers = asked.map(({ person }) => person.name);
+      return htmlReply(pageContext, ProposalPage, { proposal, state, ...facts, approvers, isOwn: true }, status);
     }
 
     const by = { personId: viewer.person.id, name: viewer.person.name };
@@ -60,7 +64,7 @@ export function withdrawProposal(
     }
 
     if (proposal.refuses) await settleAwardRefusal(deps, proposal.refuses.nominationId);
-    await notifyCouncilOfResult(deps, withdrawn);
+    await notifyOfResult(deps, withdrawn);
     return seeOther(findRemedyReturn(pageContext, "proposalWithdrawn") ?? routes.registryProposal(proposal.id));
   });
 }

@@ -1,5 +1,5 @@
 import type { SeatChangeStore } from "#functions/ports/registry/seat-changes.ts";
-import { SeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
+import { isResultAnnounced, SeatEvent, Proposal } from "#schemas/registry/seat-change.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildLeaveWrite } from "../indexes/tracked-lists.ts";
 import { keys } from "../keys.ts";
@@ -60,7 +60,7 @@ export function buildProposalWrites(proposal: Proposal | undefined): TableWrite[
     },
     ...(answer ? [buildLeaveWrite(pendingProposals, key, expires)] : []),
     // A council may have more members than a transaction has items.
-    ...(answer && proposal.renewal === "council"
+    ...(answer && isResultAnnounced(proposal)
       ? [buildFollowUpWrite({ kind: "answered-proposal", recordId: id, at: answer.at })]
       : []),
   ];

@@ -11,7 +11,9 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
@@ -20,14 +22,16 @@ import { assertUnchanged } from "../../assert-unchanged.ts";
 import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { loadRegisteredName } from "../../people/load-registered-name.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
+import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { assignRoles } from "../assign-roles.ts";
 import { fillBlankPhone, withPhone } from "../holder-phone.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
 import { notifyNewHolder } from "../notify-new-holder.ts";
 import { standInMessages } from "./stand-in.messages.ts";
 import { StandInPage } from "./stand-in.page.tsx";
-import { type CoveredSeat, listCoveredSeats, standInForm, standInRow } from "./stand-in.rules.ts";
+import { type Absence, type CoveredSeat, describeStandIn, listCoveredSeats, standInForm } from "./stand-in.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -56,7 +60,11 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
   const { language } = pageContext;
   const today = toLocalDate(deps.clock.now());
   const seats = listCoveredSeats(viewer.seats);
-  const described = await mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today));
+  const needsApproval = seats.some(({ role }) => isDecidingRole(role));
+  const [described, proposals] = await Promise.all([
+    mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today)),
+    needsApproval ? loadWaitingProposals(deps, viewer.person) : [],
+  ]);
 
   // An email may ask for a stand-in for a seat that nobody holds.
   const vacant = described.find((seat) => seat.isVacant && seatKey(seat) === query.get("seat"));
@@ -65,9 +73,11 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
 
   const props = {
     hasSeats: seats.length > 0,
-    needsApproval: seats.some(({ role }) => isDecidingRole(role)),
+    needsApproval,
     votes: viewer.seats.some(({ role }) => role === "cluster-voter" || role.startsWith("council-")),
     current: described.flatMap(({ standIns }) => standIns),
+    proposals,
+    // Earlier releases redirected to `said=proposed`.
     notice: (["named", "proposed"] as const).find((said) => said === query.get("said")),
   };
   return serveForm(request, {
@@ -78,8 +88,8 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
     save: async ({ seat, ...values }) => {
       const outcome = await retryOnConflict(() => appointStandIn(deps, viewer.person, seat, values));
       if (outcome === "done") return findRemedyReturn(pageContext, "standIn") ?? `${routes.standIn()}?said=named`;
-      if (outcome === "proposed")
-        return findRemedyReturn(pageContext, "proposed") ?? `${routes.standIn()}?said=proposed`;
+      if (typeof outcome === "object")
+        return findRemedyReturn(pageContext, "proposed") ?? proposedPath(viewer, outcome);
 
       const message = standInMessages[language].errors[outcome];
       return { errors: outcome === "term" ? { until: message } : { email: message } };
@@ -100,13 +110,19 @@ async function describeSeat({ registry }: StandInDeps, seat: CoveredSeat, langua
   const label = `${registryMessages[language].roleNames[seat.role]}, ${organisation?.name ?? ""}`;
   const standIns = terms.map(({ personId, from, until = from }) => {
     const name = people.find(({ id }) => id === personId)?.name ?? personId;
-    return `${name} (${label}): ${standInRow({ from, until }, language).value}`;
+    return describeStandIn(name, label, { from, until }, language);
   });
   const isVacant = !allTerms.some((term) => term.role === seat.role && isInForce(term, today));
   return { ...seat, label, standIns, isVacant };
 }
 
-type Absence = { readonly from: LocalDate; readonly until: LocalDate };
+/** Loads a person's proposals of stand-ins that can still be approved. */
+async function loadWaitingProposals(deps: StandInDeps, proposer: Person): Promise<Proposal[]> {
+  const pending = await deps.seatChanges.listPending();
+  const own = pending.filter(({ by, standsIn }) => standsIn && by.personId === proposer.id);
+  return filterOpenProposals(deps, own);
+}
+
 type StandInInput = Omit<Person, "id"> & Absence;
 type StandInRefusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
 type StandInTerm = { readonly next: Person; readonly reason: string; readonly standsIn: Absence };
@@ -116,7 +132,7 @@ async function appointStandIn(
   by: Person,
   seat: CoveredSeat,
   { name, email, phone, from, until }: StandInInput,
-): Promise<"done" | "proposed" | StandInRefusal> {
+): Promise<"done" | Proposal | StandInRefusal> {
   const { role, organisationId } = seat;
   const outlastsOwnTerm = seat.until !== undefined && until > seat.until;
   if (outlastsOwnTerm) return "term";
@@ -146,13 +162,24 @@ async function appointStandIn(
   return "done";
 }
 
+/** The same person for the same days leads to the proposal that already waits. */
 async function proposeStandIn(
   deps: StandInDeps,
   by: Person,
   { role, organisationId, actingSeat }: CoveredSeat,
   term: StandInTerm,
-): Promise<"nobody" | "proposed"> {
-  const { outcome } = await proposeChange(deps, {
+): Promise<"nobody" | Proposal> {
+  const { from, until } = term.standsIn;
+  const waiting = (await loadWaitingProposals(deps, by)).find(
+    ({ seat, to, standsIn }) =>
+      seatKey(seat) === seatKey({ role, organisationId }) &&
+      isSameAddress(to.email, term.next.email) &&
+      standsIn?.from === from &&
+      standsIn.until === until,
+  );
+  if (waiting) return waiting;
+
+  const proposed = await proposeChange(deps, {
     ...term,
     phone: term.next.phone,
     by: { person: by, seat: actingSeat },
@@ -160,7 +187,7 @@ async function proposeStandIn(
     signsAs: role === "chairman" ? "deputy" : undefined,
     formVersion: toLocalDate(deps.clock.now()),
   });
-  return outcome;
+  return proposed.outcome === "proposed" ? proposed.proposal : "nobody";
 }
 
 /** Saves the term, unless the stand-in's other terms have changed since they were checked. */

@@ -14,6 +14,7 @@ export const standInMessages = defineMessages({
     act: "Cử người làm thay",
     reason: "Làm thay khi vắng mặt",
     current: "Người đã được cử",
+    waiting: "Đề nghị của ông/bà đang chờ người thứ hai đồng ý",
     approval:
       "Vai trò ở Ban Tổ chức cán bộ và vai trò ký quyết định cần người thứ hai đồng ý. Người ký thay ký với tư cách Phó Chủ tịch.",
     voting:
@@ -45,6 +46,7 @@ export const standInMessages = defineMessages({
     act: "Name the stand-in",
     reason: "Stands in during an absence",
     current: "Stand-ins already named",
+    waiting: "Your proposals that await a second approval",
     approval:
       "The desk’s and the chairman’s roles need a second person’s approval. The chairman’s stand-in signs as vice chairman.",
     voting:

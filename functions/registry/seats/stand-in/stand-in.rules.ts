@@ -64,8 +64,13 @@ export function standInForm(
   );
 }
 
+export type Absence = { readonly from: LocalDate; readonly until: LocalDate };
+
+export const describeStandIn = (name: string, seatLabel: string, absence: Absence, language: Language): string =>
+  `${name} (${seatLabel}): ${standInRow(absence, language).value}`;
+
 export const standInRow = (
-  { from, until }: { readonly from: LocalDate; readonly until: LocalDate },
+  { from, until }: Absence,
   language: Language,
 ): { readonly label: string; readonly value: string } => ({
   label: standInMessages[language].dates,

@@ -66,7 +66,8 @@ it.each([
 
 it("gives no deciding seat without a second approval", async () => {
   const reply = await post("desk", { seat: "desk@lien-minh-htx-viet-nam" });
-  expect(reply.headers?.["location"]).toBe("/stand-in?said=proposed");
+  const [proposal] = await deps.seatChanges.listPending();
+  expect(reply.headers?.["location"]).toBe(`/registry?proposed=${proposal?.id}#proposals`);
   expect(await deps.registry.findPersonByEmail(absence.email)).toBeUndefined();
 });
 

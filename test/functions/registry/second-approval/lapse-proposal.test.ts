@@ -55,6 +55,12 @@ describe("the hand-over of a chairman who never answers", () => {
     expect(await forms.seatLogDifferences()).toEqual([]);
   });
 
+  it("tells the holder that the council's chair has refused it", async () => {
+    await lapse();
+    await forms.answer("council-1", "refused");
+    expect(newsFor("chu-tich")).toMatchObject([{ text: expect.stringContaining("Ủy viên 1 không đồng ý") }]);
+  });
+
   it("tells the proposer of each lapse, and is renewed only once", async () => {
     await lapse();
     expect(await lapse()).toEqual([]);
