@@ -8,6 +8,7 @@ import { loadSessionCluster } from "#functions/votes/session/find-session.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
+import { listLateDossiersOnce } from "#functions/work/stalls/late-row.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { compareLatestFirst } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -49,7 +50,7 @@ export async function loadHome(
   return {
     viewer,
     caption: [...new Set(organisations.map((one) => nameOffice(one, { ownAlliance })))].join(", "),
-    rows,
+    rows: listLateDossiersOnce(rows, now),
     areRowsCut,
     awards,
     areAwardsCut: owned.hasMore,

@@ -71,6 +71,9 @@ function findIgnoredDueDate(work: Work, now: Instant): Instant | undefined {
   // The signing of a whole decision passes on by the decision's own dates.
   if (isSigningWork(work) || !work.nomination) return undefined;
 
+  const hasSigned = work.kind === "sign" && work.blockedBy === "system";
+  if (hasSigned) return undefined;
+
   const deadline = nominationDeadline(work.nomination, now);
   if (isPaused(work) || !deadline?.passesOn || now < deadline.passesOn.at) return undefined;
 

@@ -21,9 +21,14 @@ type DecisionStep = {
 /** Says who must act on a drafted decision, and so on each nomination that it lists. */
 export function findDecisionStep(decision: Decision, now: Instant): DecisionStep {
   const { state, openedAt, external } = decision;
-  if (state !== "signing") {
+  if (state === "waiting") {
     const deadline = withPassingOn(signatureDeadline(decision, now), now);
-    return { seats: [signingSeat], waitsFor: state === "waiting" ? "signature" : "issue", since: openedAt, deadline };
+    return { seats: [signingSeat], waitsFor: "signature", since: openedAt, deadline };
+  }
+  if (state !== "signing") {
+    // The signer has agreed, so there is nothing that anybody could take over.
+    const deadline = { ...signatureDeadline(decision, now), passesOn: undefined, passedOn: undefined };
+    return { seats: [signingSeat], waitsFor: "issue", since: openedAt, deadline };
   }
 
   const dates = findStepDeadline(decision, now);

@@ -1,5 +1,7 @@
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RoleName, Seat, Person, SeatHolder } from "#schemas/registry/registry.ts";
 import { isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
@@ -9,12 +11,17 @@ import type { WorkKind } from "./kinds.messages.ts";
 /** An obligation of a kind that has labels. */
 export type Work = Obligation<WorkKind>;
 
+/** Dossiers that are late since one day. Those of a late tie have no counter, and so only these two fields. */
+export type LateCount = Pick<OpenCount, "count" | "due"> & Partial<OpenCount> & { readonly decision?: Decision };
+
 /** Work with what its list knows about it. */
 export type ListedWork = Work & {
   /** The list was cut. */
   readonly hasMore?: boolean | undefined;
   /** How many there are in all, if the list was cut and the counters know. */
   readonly total?: number | undefined;
+  /** What `total` adds up, for the work of chasing late dossiers. */
+  readonly lateCounts?: readonly LateCount[];
   /** The last role that the sweep has asked. Only it knows in which seats nobody may act. */
   readonly escalatedTo?: RoleName | undefined;
 };
@@ -152,14 +159,12 @@ export function groupTasks(tasks: readonly Task[], now: Instant): TaskRow[] {
     appointInsteadOfStandIn(tasks),
     ({ kind, subject, href }) => `${kind} ${subject.id} ${href}`,
   );
-  const sorted = [...unique.values()]
-    .flatMap((same) => {
-      // Only the copy from the sweep's escalation knows that a seat was skipped.
-      const reason = same.some(({ isUnheld }) => isUnheld) && { isPassedOn: false, isUnheld: true };
-      return same.slice(0, 1).map((first) => ({ ...first, ...reason }));
-    })
-    .toSorted((a, b) => urgencyKey(a, now).localeCompare(urgencyKey(b, now)));
-  const rows = Map.groupBy(sorted, ({ kind, group }) => `${kind} ${group?.key}`);
+  const merged = [...unique.values()].flatMap((same) => {
+    // Only the copy from the sweep's escalation knows that a seat was skipped.
+    const reason = same.some(({ isUnheld }) => isUnheld) && { isPassedOn: false, isUnheld: true };
+    return same.slice(0, 1).map((first) => ({ ...first, ...reason }));
+  });
+  const rows = Map.groupBy(sortByUrgency(merged, now), ({ kind, group }) => `${kind} ${group?.key}`);
   return [...rows.values()].flatMap((row) =>
     row.slice(0, 1).map((first) => ({
       ...first,
@@ -187,6 +192,9 @@ function appointInsteadOfStandIn(tasks: readonly Task[]): Task[] {
   const others = tasks.filter((task) => task !== vacancy && task.kind !== "standIn");
   return [{ ...vacancy, deadline: standIn.deadline }, ...others];
 }
+
+export const sortByUrgency = <One extends Task>(tasks: readonly One[], now: Instant): One[] =>
+  tasks.toSorted((a, b) => urgencyKey(a, now).localeCompare(urgencyKey(b, now)));
 
 function urgencyKey({ deadline, stalledSince, isOptional, isUrgent }: Task, now: Instant): string {
   const due = deadline?.due;

@@ -8,18 +8,13 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { MissedDrafts, OpenCount, StageRecord, Stall } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
-import {
-  isCountBlocked,
-  isCountOverdue,
-  awaitsReview,
-  sumCounts,
-  toOpenCount,
-} from "#schemas/rules/open-counts.rules.ts";
+import { isCountBlocked, isCountOverdue, awaitsReview, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { addSeconds, endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey, signingSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { listWork } from "../kinds.rules.ts";
 import type { HeldCount } from "../stalls/held-counts.rules.ts";
+import { isCountedIn } from "../stalls/late-row.rules.ts";
 import { loadHeldCounts } from "../stalls/load-held-counts.ts";
 import { loadLateTies } from "../stalls/load-late-ties.ts";
 import { findProvinceSilence, silentProvinceWork } from "../stalls/silent-province.rules.ts";
@@ -116,13 +111,7 @@ export async function loadOverdueWork(
 
 /** Looks among the earliest deadlines of the counter's queue. Undefined while that index lags. */
 async function findCountedNomination(deps: WorkDeps, count: HeldCount): Promise<ListedNomination | undefined> {
-  const keys = ["seasonId", "allianceId", "award", "awaited", "clusterId", "decisionId", "since", "mark"] as const;
-  return (await listQueueOf(deps, count)).find((nomination) => {
-    const own = toOpenCount(nomination);
-    // A decision has its own deadline, which replaces that of its counter.
-    const hasDeadline = count.decision !== undefined || own?.due === count.due;
-    return hasDeadline && keys.every((key) => own?.[key] === count[key]);
-  });
+  return (await listQueueOf(deps, count)).find((nomination) => isCountedIn(count, nomination));
 }
 
 async function listQueueOf(

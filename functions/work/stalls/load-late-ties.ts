@@ -2,12 +2,12 @@ import type { SessionScope } from "#functions/nominations/stages/waiting.rules.t
 import { findTie } from "#functions/nominations/turn/interruption.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { LateCount } from "#functions/who-may-act/asked/task.rules.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import { isCountBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { waitsForSession } from "./held-counts.rules.ts";
-import type { LateCount } from "./stall-work.rules.ts";
 
 /** Counts the dossiers of each national vote whose tie is late with another person. No counter has that deadline. */
 export async function loadLateTies(

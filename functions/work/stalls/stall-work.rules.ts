@@ -2,7 +2,7 @@ import { aboutNomination } from "#functions/nominations/dossier/dossier-work.rul
 import { findStageTurn } from "#functions/nominations/turn/turn.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
-import { type ListedWork, toTask, type Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { type LateCount, type ListedWork, toTask, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -87,8 +87,6 @@ export function selectLateWithOthers(counts: readonly HeldCount[], viewer: Viewe
   return counts.filter(({ isLate, holder }) => isLate && !ownKeys.includes(holder));
 }
 
-export type LateCount = Pick<HeldCount, "count" | "due">;
-
 /**
  * One row has the total of what is late with other people than the viewer. Each missed day is a task of it, so that the
  * desk's digest reports that day once.
@@ -105,6 +103,7 @@ export function overdueWork(late: readonly LateCount[], viewer: Viewer): ListedW
     digest: findViewerSeat(viewer, ["desk"]) ? "always" : "never",
     hasMore: true,
     total,
+    lateCounts: late,
   }));
 }
 

@@ -164,6 +164,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   if (interruption?.deadline?.isOverdue) return buildStall(wait.nomination, "overdue", interruption.deadline.due);
   if (interruption || !work || work.blockedBy === "hold" || lacksPlace(wait.nomination)) return undefined;
 
+  // Once the signer has agreed, neither her seat nor her mailbox keeps the decision from being issued.
+  if (wait.turn?.waitsFor === "issue") return detectDelay(wait, work, now);
   return detectObstacle(wait, work, now) ?? detectUnreachedHolder(wait) ?? detectDelay(wait, work, now);
 }
 

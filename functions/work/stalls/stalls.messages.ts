@@ -54,6 +54,7 @@ export const stallMessages = defineMessages({
       dispatch: "Tỉnh chưa trình khen thưởng",
       draft: "Ban Tổ chức cán bộ chưa lập quyết định",
       signature: "Chủ tịch chưa ký",
+      issue: "Người ký đã đồng ý, nhưng hệ thống chưa ban hành được quyết định",
       signedCopy: "Đã đồng ý ban hành, chưa có bản đã ký được xác nhận",
     },
     reminded: (day: string) => `Đã nhắc ${day}`,
@@ -157,6 +158,7 @@ export const stallMessages = defineMessages({
       dispatch: "The province has not sent its submission",
       draft: "The appraisal desk has not drafted the decision",
       signature: "The chairman has not signed",
+      issue: "The signer has agreed, but the system could not issue the decision",
       signedCopy: "Approved, but no signed copy is confirmed",
     },
     reminded: (day) => `Reminded ${day}`,
@@ -264,7 +266,7 @@ export function describeDelay({ nomination, turn }: DelayedDossier, language: La
   const waitsFor = turn?.waitsFor;
   if (waitsFor === "meeting") return delays.meeting;
   if (waitsFor === "bloc") return delays.noBloc;
-  if (waitsFor === "signature" || waitsFor === "issue") return delays.signature;
+  if (waitsFor === "signature" || waitsFor === "issue") return delays[waitsFor];
   if (waitsFor === "signed-copy" || waitsFor === "copy-confirmation") return delays.signedCopy;
 
   const { state, route, current } = nomination;

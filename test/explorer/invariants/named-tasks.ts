@@ -41,7 +41,10 @@ const activeWaits = [
 ] as const;
 
 /** Under any other heading, a stage waits for ballots, the public, the system or the removal of an obstacle. */
-const activeHeadings = [...activeWaits.map((key) => turnMessages.vi[key]), ...Object.values(stallMessages.vi.delays)];
+const activeHeadings = [
+  ...activeWaits.map((key) => turnMessages.vi[key]),
+  ...Object.values(stallMessages.vi.delays).filter((delay) => delay !== stallMessages.vi.delays.issue),
+];
 
 /** A task states either its delay or the deadline that it missed. */
 const latePhrases = ["Quá hạn", taskMessages.vi.missed];
