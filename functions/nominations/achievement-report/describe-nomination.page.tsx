@@ -70,6 +70,7 @@ export function DescribeNominationPage(props: Props) {
           <>
             <FormField form={form} name="nomineeName" />
             {!editable.includes("nomineeName") && <p class="hint">{messages.onlyTypo}</p>}
+            <FormField form={form} name="salutation" />
             {editable.includes("position") && <FormField form={form} name="position" />}
             <EarlierAwards {...props} />
           </>

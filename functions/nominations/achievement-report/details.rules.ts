@@ -1,6 +1,6 @@
 import { proseFields } from "#schemas/nominations/dossier-texts.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
-import type { Nomination, NominationDetails } from "#schemas/nominations/nomination.ts";
+import type { Nomination, NominationDetails, Nominee } from "#schemas/nominations/nomination.ts";
 import { type Instant, Line, Prose } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isDamagedName } from "#schemas/values/damaged-text.ts";
@@ -76,8 +76,9 @@ export function applyDetailChanges(
   {
     report = nomination.report,
     merit = nomination.merit ?? "",
+    salutation = nomination.nominee.salutation,
     ...formInput
-  }: NominationDetails & Pick<Nomination, "merit" | "report">,
+  }: NominationDetails & Pick<Nomination, "merit" | "report"> & Pick<Nominee, "salutation">,
   { actor, at }: { readonly actor: Actor; readonly at: Instant },
   editable: readonly DetailField[] = editableFields(nomination),
 ): NominationUpdate | undefined {
@@ -89,8 +90,12 @@ export function applyDetailChanges(
     return formInput[field] !== before[field];
   };
   const fields = editable.filter(isChanged);
-  const meritChanged = isEditable(nomination) && merit !== (nomination.merit ?? "");
-  if (fields.length === 0 && !meritChanged) return undefined;
+  const changedOnCertificate = [
+    ...(merit === (nomination.merit ?? "") ? [] : ["merit"]),
+    ...(salutation === nomination.nominee.salutation ? [] : ["salutation"]),
+  ];
+  const changed = [...fields, ...(isEditable(nomination) ? changedOnCertificate : [])];
+  if (changed.length === 0) return undefined;
 
   const { nomineeName, position, ...texts } = {
     ...before,
@@ -105,6 +110,7 @@ export function applyDetailChanges(
         ...nominee,
         name: nomineeName,
         ...(position !== "" && { position }),
+        ...(salutation && { salutation }),
       },
       ...texts,
       ...(report && { report }),
@@ -116,7 +122,7 @@ export function applyDetailChanges(
         at,
         actor,
         facts: {
-          fields: [...fields, ...(meritChanged ? ["merit"] : [])].join(" "),
+          fields: changed.join(" "),
           ...(fields.includes("nomineeName") && {
             formerName: before.nomineeName,
             name: nomineeName,

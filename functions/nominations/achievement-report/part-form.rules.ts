@@ -8,12 +8,13 @@ import type { ReportOutline } from "#schemas/catalogue/documents/outline-parts.t
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { AchievementReportInput } from "#schemas/nominations/achievement-report.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
-import type { Nomination, NominationDetails } from "#schemas/nominations/nomination.ts";
+import type { Nomination, NominationDetails, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { isTypoCorrection } from "#schemas/rules/decisions/typo.rules.ts";
 import { detailFieldLabel, dossierMessages } from "../dossier/dossier.messages.ts";
 import { type DetailField, getNominationDetails } from "../dossier/editing.rules.ts";
 import { startMessages } from "../eligibility/start.messages.ts";
+import { salutationField } from "../start/start-form.rules.ts";
 import { describeMessages } from "./describe.messages.ts";
 import { type DetailError, maxDetailChars, parseDetailsForm } from "./details.rules.ts";
 import { meritMessages } from "./merit.messages.ts";
@@ -21,6 +22,7 @@ import { hasOnlyMeritLine, isValidMerit, normaliseMerit } from "./merit.rules.ts
 import type { ReportPart } from "./parts.rules.ts";
 import { composeAchievements, getReportAnswers, parseEarlierAwards, parseReportForm } from "./report.rules.ts";
 import { dropMisleadingFigures, figureFieldName } from "./reported-figures.rules.ts";
+import { readAddressedName } from "./salutation.rules.ts";
 
 /** The questions of a nomination's report, the year that it covers, and the part being edited. */
 export type PartSpec = {
@@ -36,12 +38,14 @@ export type ReportInput = {
   readonly answers: AchievementReportInput;
   readonly formInput: NominationDetails;
   readonly merit: string;
+  readonly salutation: Nominee["salutation"];
 };
 
 export const getStoredInput = (nomination: Nomination, year: number): ReportInput => ({
   answers: getReportAnswers(nomination, year),
   formInput: getNominationDetails(nomination),
   merit: nomination.merit ?? "",
+  salutation: nomination.nominee.salutation,
 });
 
 function meritField(language: Language) {
@@ -105,6 +109,7 @@ function fieldsOf({ outline, year, part, language }: PartSpec, { nominee, ownerI
           hint: messages.nameHint,
           maxChars: maxDetailChars.nomineeName,
         }),
+        salutation: field.when(nominee.kind === "individual", salutationField(language)),
         position: field.name({
           label: labels.position,
           hint: startMessages[language].positionHint(ownerId === allianceId && ownerId !== nationalAllianceId),
@@ -114,15 +119,16 @@ function fieldsOf({ outline, year, part, language }: PartSpec, { nominee, ownerI
           label: labels.earlierAwards,
           maxChars: maxDetailChars.earlierAwards,
         }),
-      } satisfies Record<Exclude<DetailField, "achievements">, unknown>;
+      } satisfies Record<Exclude<DetailField, "achievements"> | "salutation", unknown>;
   }
 }
 
-export function toFieldTexts({ answers, formInput, merit }: ReportInput): FieldInput {
+export function toFieldTexts({ answers, formInput, merit, salutation }: ReportInput): FieldInput {
   const { achievements: _composed, ...details } = formInput;
   return {
     ...details,
     merit,
+    salutation,
     ...answers.texts,
     ...Object.fromEntries(
       Object.entries(answers.figures).flatMap(([key, { now, before }]) => [
@@ -146,7 +152,7 @@ export type PostedPart = ReportInput & {
 /** Reads a posted part. Unlike other forms it may be incomplete, so that it can be saved for later. */
 export function parsePart(
   form: URLSearchParams,
-  { outline, year, part, submittedName }: PartSpec,
+  { outline, year, part, language, submittedName }: PartSpec,
   nomination: Nomination,
 ): PostedPart {
   const stored = getStoredInput(nomination, year);
@@ -163,14 +169,16 @@ export function parsePart(
   if (needsOnlyMerit(nomination.award)) composed.set("achievements", isValidMerit(merit) ? merit : stored.merit);
   const earlier = parseEarlierAwards(form);
   if (earlier !== undefined) composed.set("earlierAwards", earlier);
+  const { name, salutation } = readAddressedName(form, nomination.nominee, language);
+  if (form.has("nomineeName")) composed.set("nomineeName", name);
 
   const { formInput, errors } = parseDetailsForm(composed, stored.formInput);
   // `achievements` is composed of all answers, so its characters are reported at each question.
-  const ownErrors = errors.filter(({ field: name, kind }) => kind !== "unprintable" || name !== "achievements");
+  const ownErrors = errors.filter((error) => error.kind !== "unprintable" || error.field !== "achievements");
   if (submittedName !== undefined && !isTypoCorrection(submittedName, formInput.nomineeName))
     ownErrors.push({ field: "nomineeName", kind: "not-a-typo" });
 
-  return { formInput, errors: ownErrors, answers, report, merit };
+  return { formInput, errors: ownErrors, answers, report, merit, salutation };
 }
 
 /** The merit line stands for the achievements until something else is written there. */
@@ -201,13 +209,14 @@ export function mergePart(
 }
 
 /** Replaces text that is too long, damaged or unprintable with what is stored, so that the rest can be saved. */
-export function revertRefusedFields({ formInput, errors, report, merit }: PostedPart, stored: Nomination) {
+export function revertRefusedFields({ formInput, errors, report, merit, salutation }: PostedPart, stored: Nomination) {
   const refused = errors.filter(({ kind }) => kind !== "missing").map(({ field }) => field);
   return {
     ...formInput,
     ...Object.fromEntries(refused.map((field) => [field, getNominationDetails(stored)[field]])),
     ...(!refused.includes("achievements") && { report }),
     ...(isValidMerit(merit) && { merit }),
+    salutation,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { ReportOutline } from "#schemas/catalogue/documents/outline-parts.ts";
 import type { AchievementReportInput } from "#schemas/nominations/achievement-report.ts";
 import { pickTexts } from "#schemas/nominations/dossier-texts.ts";
-import type { NominationDetails } from "#schemas/nominations/nomination.ts";
+import type { NominationDetails, Nominee } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import type { DetailField } from "../dossier/editing.rules.ts";
@@ -33,6 +33,7 @@ export function serializeReportPart(
   { texts, figures }: AchievementReportInput,
   { nomineeName, position, ...prose }: NominationDetails,
   merit: string,
+  salutation: Nominee["salutation"],
 ): string {
   const { achievements: _composed, ...typed } = pickTexts(prose);
   return canonicalJson(
@@ -40,7 +41,7 @@ export function serializeReportPart(
       text: merit === "" ? texts : { texts, merit },
       merit,
       figures,
-      awards: { nomineeName, position, ...typed },
+      awards: { nomineeName, position, ...typed, ...(salutation && { salutation }) },
     }[part],
   );
 }

@@ -26,6 +26,7 @@ import {
 } from "./part-form.rules.ts";
 import { listReportParts, parseReportPart } from "./parts.rules.ts";
 import { findUnreadableFigures, selectFiguresToAsk } from "./reported-figures.rules.ts";
+import { listSalutationErrors } from "./salutation.rules.ts";
 import { serializeStoredPart } from "./stored-part.rules.ts";
 
 /** Loads the questions of the report's part that a request names. */
@@ -125,6 +126,7 @@ export function listTextErrors(
   return [
     ...meritErrors(merit, spec.language),
     ...findUnprintableAnswers(form, spec),
+    ...listSalutationErrors(form, spec.language),
     ...errors.map((error) => ({ field: error.field, message: formatDetailError(error, spec.language) })),
   ];
 }

@@ -9,4 +9,5 @@ export const serializeStoredPart = (part: ReportPart, nomination: Nomination, ye
     getReportAnswers(nomination, year),
     getNominationDetails(nomination),
     nomination.merit ?? "",
+    nomination.nominee.salutation,
   );

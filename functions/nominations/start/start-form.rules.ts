@@ -1,3 +1,4 @@
+import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
@@ -41,20 +42,7 @@ export function startForm(
         namesTeam(name) ? { error: messages.notAPerson } : { value: name },
       ),
     ),
-    salutation: field.onlyIf(
-      "who",
-      "person",
-      field.optional(
-        field.choice({
-          label: messages.salutation,
-          as: "inline",
-          options: [
-            { value: "Ông", label: messages.mr },
-            { value: "Bà", label: messages.ms },
-          ],
-        }),
-      ),
-    ),
+    salutation: field.onlyIf("who", "person", salutationField(language)),
     position: field.onlyIf(
       "who",
       "person",
@@ -80,6 +68,20 @@ export function startForm(
       }),
     ),
   });
+}
+
+export function salutationField(language: Language): FieldDefinition<Nominee["salutation"]> {
+  const messages = startMessages[language];
+  return field.optional(
+    field.choice({
+      label: messages.salutation,
+      as: "inline",
+      options: [
+        { value: "Ông", label: messages.mr },
+        { value: "Bà", label: messages.ms },
+      ],
+    }),
+  );
 }
 
 export const toNominee = (
