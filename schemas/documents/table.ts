@@ -58,6 +58,7 @@ export const TableNote = z.object({
     "joined-columns",
     "legacy-font",
     "titles",
+    "salutations",
   ]),
   count: z.int(),
   /** The first cases. `at` is a row number, column or cell address, and empty for a sheet. */

@@ -23,7 +23,7 @@ import {
   buildListTemplate,
   collectivesTable,
   formatListLines,
-  fromSheetRow,
+  parseListSheet,
   mixedTable,
   parseListLines,
 } from "./list-sheet.rules.ts";
@@ -82,7 +82,8 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   const typed = request.form.get("lines") ?? "";
   const fixed = { nameColumn: "name", award: "COMMENDATION", onlyPeople: false } as const;
   const table = refuseContradictions(await readList(deps, request), fixed);
-  const { notes } = table;
+  const sheet = parseListSheet(table.outcome === "read" ? table.rows : []);
+  const notes = [...table.notes, ...sheet.notes];
   const show = (shown: Partial<CommendByListProps>, status = 422) =>
     htmlReply(pageContext, CommendByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
   if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
@@ -90,9 +91,7 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   const units = await deps.registry.listOrganisations(alliance.province, today);
   const findUnits = createUnitFinder(units);
   const rows =
-    table.outcome === "read"
-      ? table.rows.map(fromSheetRow)
-      : parseListLines(typed, (name) => findUnits(name).length > 0, messages.line);
+    table.outcome === "read" ? sheet.rows : parseListLines(typed, (name) => findUnits(name).length > 0, messages.line);
   if (!rows) return show({ linesError: messages.unread["too-many"] });
   if (rows.length === 0) return show({ linesError: messages.noList });
 

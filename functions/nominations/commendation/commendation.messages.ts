@@ -14,12 +14,12 @@ export const listSheetText = {
   heads: { name: "Tên tập thể, cá nhân", unit: "Đơn vị", position: "Chức vụ", merit: "Thành tích" },
   notes: [
     "Mỗi hàng một giấy khen. Tập thể: chỉ cần ghi tên đơn vị, đúng như trong danh bạ.",
-    "Cá nhân: ghi họ và tên, đơn vị và chức vụ.",
+    "Cá nhân: ghi họ và tên, đơn vị và chức vụ. Cột “Ông/Bà” để trống cũng được.",
     "Thành tích là một câu in trên giấy khen. Nếu bỏ trống, hệ thống in câu chung.",
   ],
   examples: [
-    ["HTX Nông nghiệp Hương Sen", "", "", "Dẫn đầu về liên kết tiêu thụ nông sản"],
-    ["Lê Văn An", "HTX Nông nghiệp Hương Sen", "Giám đốc", ""],
+    ["HTX Nông nghiệp Hương Sen", "", "", "Dẫn đầu về liên kết tiêu thụ nông sản", ""],
+    ["Lê Văn An", "HTX Nông nghiệp Hương Sen", "Giám đốc", "", "Ông"],
   ],
 } as const;
 

@@ -6,14 +6,23 @@ import {
   workplaceHeadings,
 } from "#functions/platform/pure/tables/known-headings.ts";
 import type { SheetDataRow, TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
+import type { TableNote } from "#schemas/documents/table.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";
 import { hasVisibleText, Line } from "#schemas/primitives.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
+import { namesTeam, type PersonName, readPersonName } from "#schemas/values/person-name.ts";
 import { peopleTable } from "../people-list/people-sheet.rules.ts";
+import {
+  noteUnusedSalutations,
+  readSalutationCells,
+  salutationHeadings,
+} from "../people-list/salutation-column.rules.ts";
 import { listSheetText } from "./commendation.messages.ts";
 
-const columns = ["name", "unit", "position", "merit"] as const;
-export type ListColumn = (typeof columns)[number];
+const columns = ["name", "unit", "position", "merit", "salutation"] as const;
+type SheetColumn = (typeof columns)[number];
+/** A typed line has Ông or Bà before its name. */
+export type ListColumn = Exclude<SheetColumn, "salutation">;
 
 /** One commendation as it was written. `at` names a cell or a typed line. */
 export type ListRow = Readonly<Record<ListColumn, string>> & {
@@ -27,7 +36,7 @@ const { heads } = listSheetText;
 const { achievements, merit } = peopleTable.headings;
 
 /** A list of people, or of people and collectives, with the headings of a list of nominees too. */
-export const mixedTable: TableSpec<ListColumn> = {
+export const mixedTable: TableSpec<SheetColumn> = {
   columns,
   needed: ["name"],
   key: "name",
@@ -53,26 +62,48 @@ export const mixedTable: TableSpec<ListColumn> = {
       title: heads.merit,
       aliases: [merit.title, ...(merit.aliases ?? []), achievements.title, ...(achievements.aliases ?? [])],
     },
+    salutation: salutationHeadings,
   },
 };
 
 /** A list of collectives may head its names as another list heads its units. */
-export const collectivesTable: TableSpec<ListColumn> = {
+export const collectivesTable: TableSpec<SheetColumn> = {
   ...mixedTable,
   columns: ["name", "merit"],
   details: ["merit"],
   headings: { ...mixedTable.headings, name: { title: heads.unit, aliases: unitHeadings } },
 };
 
-export const fromSheetRow = ({ text, at, isUnnumbered }: SheetDataRow<ListColumn>): ListRow => ({
-  name: Line.parse(text("name")),
-  unit: Line.parse(text("unit")),
-  position: Line.parse(text("position")),
-  merit: Line.parse(text("merit")),
-  at,
-  nameCell: text("name"),
-  isUnnumbered,
-});
+export function parseListSheet(sheetRows: readonly SheetDataRow<SheetColumn>[]): {
+  readonly rows: ListRow[];
+  readonly notes: TableNote[];
+} {
+  const rows = sheetRows.map(fromSheetRow);
+  const salutations = rows.map(({ name }) => readPersonName(name).salutation);
+  return { rows, notes: noteUnusedSalutations(sheetRows, salutations) };
+}
+
+function fromSheetRow(row: SheetDataRow<SheetColumn>): ListRow {
+  const { text, at, isUnnumbered } = row;
+  return {
+    name: addTitle(Line.parse(text("name")), readSalutationCells(row)),
+    unit: Line.parse(text("unit")),
+    position: Line.parse(text("position")),
+    merit: Line.parse(text("merit")),
+    at,
+    nameCell: text("name"),
+    isUnnumbered,
+  };
+}
+
+/** The title must survive when rows come back as lines. Its colon keeps "Ông" from being read as a family name. */
+function addTitle(written: string, salutation: PersonName["salutation"]): string {
+  const { name, salutation: own } = readPersonName(written);
+  if (salutation === undefined || own !== undefined || namesTeam(name)) return written;
+
+  const titled = `${salutation}: ${written}`;
+  return readPersonName(titled).name === name ? titled : written;
+}
 
 const listMarker = /^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u;
 
@@ -124,7 +155,7 @@ export const formatListLines = (rows: readonly ListRow[]): string =>
 
 export function buildListTemplate(): Workbook {
   const { list, guide, notes, examples } = listSheetText;
-  const titles = columns.map((column) => heads[column]);
+  const titles = columns.map((column) => mixedTable.headings[column].title);
   return {
     sheets: [
       { name: list, notes: [], columns: titles, rows: [] },

@@ -11,7 +11,7 @@ import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 /** The fields of the nomination form that the spreadsheet has too. */
 const detailColumns = ["nomineeName", "position", "achievements", "earlierAwards"] as const;
 
-export type PeopleColumn = (typeof detailColumns)[number] | "merit" | "whichPerson";
+export type PeopleColumn = (typeof detailColumns)[number] | "merit" | "whichPerson" | "salutation";
 
 /** Why a row may not be one person. */
 export type RowDoubt = "collective" | "not-a-name" | "unnumbered";

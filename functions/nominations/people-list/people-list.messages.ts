@@ -30,6 +30,7 @@ export const peopleSheetText = {
     position: "Chức vụ, đơn vị công tác",
     merit: meritMessages.vi.label,
     whichPerson: "Nếu trùng tên, là ai",
+    salutation: "Ông/Bà",
   } satisfies Readonly<Record<PeopleColumn, string>>,
   namesakeChoices: { first: "Người đầu tiên", another: "Người khác" },
   notes: [
@@ -39,6 +40,7 @@ export const peopleSheetText = {
     "Khen thưởng đã được nhận: để trống cũng được; khi đó hệ thống điền các khen thưởng Liên minh đã ghi nhận.",
     `${meritMessages.vi.label}: một câu, không quá ${maxMeritChars} ký tự. Nếu để trống, quyết định ghi câu chung.`,
     "Nếu trùng tên, là ai: thường để trống. Khi đơn vị từng đề nghị người cùng họ tên, ghi “Người đầu tiên”, chức vụ đã ghi trước đây của người đó, hoặc “Người khác”.",
+    "Ông/Bà: danh xưng in trước họ tên. Ghi Ông, Bà, Nam hoặc Nữ; để trống cũng được.",
     "Thêm cột khác, như số thứ tự, cũng được; hệ thống bỏ qua các cột đó. Mỗi danh sách chỉ gồm cá nhân của một hình thức khen thưởng.",
     "Ví dụ:",
   ],
@@ -49,6 +51,7 @@ export const peopleSheetText = {
     earlierAwards: "Bằng khen của Chủ tịch, 2019, 178/QĐ-LMHTXVN ngày 08/5/2019",
     merit: "Đã có 22 năm đóng góp xây dựng hợp tác xã",
     whichPerson: "",
+    salutation: "Bà",
   } satisfies Readonly<Record<PeopleColumn, string>>,
 };
 

@@ -15,6 +15,7 @@ import { parseDetailsForm } from "../achievement-report/details.rules.ts";
 import { normaliseMerit, withMerit } from "../achievement-report/merit.rules.ts";
 import type { PeopleColumn, PeopleSheetRow, RowDoubt } from "./check-people.rules.ts";
 import { maxPeoplePerList, peopleSheetText } from "./people-list.messages.ts";
+import { noteUnusedSalutations, readSalutationCells, salutationHeadings } from "./salutation-column.rules.ts";
 
 /** The columns of the people spreadsheet, in order. */
 export const peopleColumns = [
@@ -24,6 +25,7 @@ export const peopleColumns = [
   "earlierAwards",
   "merit",
   "whichPerson",
+  "salutation",
 ] as const satisfies readonly PeopleColumn[];
 
 const { heads, guide } = peopleSheetText;
@@ -64,12 +66,13 @@ export const peopleTable: TableSpec<PeopleColumn> = {
     },
     merit: { title: heads.merit, aliases: ["Thành tích ghi trên bằng khen", "Thành tích ghi trên giấy khen"] },
     whichPerson: { title: heads.whichPerson, aliases: [] },
+    salutation: salutationHeadings,
   },
 };
 
 const emptyDetails: NominationDetails = { nomineeName: "", position: "", achievements: "", earlierAwards: "" };
 
-/** Reads the rows, with a note of the titles that it removed from their names. */
+/** Reads the rows, with notes of the titles that it removed from their names, or could not use. */
 export function parsePeopleSheet(rows: readonly SheetDataRow<PeopleColumn>[]): {
   readonly personRows: PeopleSheetRow[];
   readonly notes: TableNote[];
@@ -81,7 +84,7 @@ export function parsePeopleSheet(rows: readonly SheetDataRow<PeopleColumn>[]): {
   const personRows = rows.map((row, index) => {
     const { number, text, at } = row;
     const listedName = written[index] ?? "";
-    const { name, salutation } = readPersonName(listedName, { hasTitle });
+    const { name, salutation = readSalutationCells(row) } = readPersonName(listedName, { hasTitle });
     if (name !== listedName) removals.push({ at: at("nomineeName"), text: `${listedName} → ${name}` });
     const form = new URLSearchParams();
     for (const column of peopleColumns) form.set(column, column === "nomineeName" ? name : text(column));
@@ -95,7 +98,8 @@ export function parsePeopleSheet(rows: readonly SheetDataRow<PeopleColumn>[]): {
     };
     return { person: withMerit(person, normaliseMerit(text("merit"))), errors, doubt: findDoubt(row, name), at };
   });
-  return { personRows, notes: buildNote("titles", removals) };
+  const salutations = personRows.map(({ person }) => person.salutation);
+  return { personRows, notes: [...buildNote("titles", removals), ...noteUnusedSalutations(rows, salutations)] };
 }
 
 function findDoubt({ text, isUnnumbered }: SheetDataRow<PeopleColumn>, name: string): RowDoubt | undefined {

@@ -23,6 +23,8 @@ type Headings = {
   readonly isOneAddress?: true;
   /** It holds one name, so a heading that is merged over two names must not join them. */
   readonly isOneName?: true;
+  /** It only adds to a record, so its value alone makes no row a record. All of its sheet columns are read. */
+  readonly isAside?: true;
 };
 
 export type HeaderSpec<Column extends string> = {
@@ -220,6 +222,8 @@ function locateColumn<Column>(
   const [title = [], aliases = [], first = [], named = []] = roles.map((role) =>
     matches.filter((one) => one.column === column && one.role === role && !one.hidden).map(({ index }) => index),
   );
+  if (headings.isAside) return { parts: [...title, ...aliases] };
+
   const last = named.length > 0 ? named : findOnlyFallback(table, sheet, headings.lastFallbacks);
   const picked = findLabels(subheadings, headings.subheadings).filter((at) => [...title, ...aliases].includes(at));
   const whole = [picked, title].find(({ length }) => length > 0) ?? aliases;

@@ -61,7 +61,9 @@ function describeRow<Column extends string>(
     header.indexes.get(column)?.some((index) => isFilled(cells[index])) ?? false;
   const hasOtherDetails = (spec.otherDetails ?? []).filter(hasValue).length > 1;
   const details = (hasOtherDetails ? spec.details : spec.details.filter(hasValue)).length;
-  const values = [...header.indexes.values()].flat().filter((index) => isFilled(cells[index]));
+  const values = [...header.indexes]
+    .flatMap(([column, indexes]) => (spec.headings[column].isAside ? [] : indexes))
+    .filter((index) => isFilled(cells[index]));
   const repeats = (line: Header<Column>["rows"][number]): boolean =>
     values.length > 1 && values.every((index) => cells[index] === line.cells[index]);
 

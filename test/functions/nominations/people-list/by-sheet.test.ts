@@ -267,7 +267,7 @@ describe("nominating people from a spreadsheet", () => {
   it("accepts the format of the downloadable template", async () => {
     const { body } = await lists.open("hoa", "/nominations/lists/sheet.xlsx");
     const empty = Buffer.from(body);
-    expect(await readSpreadsheet(empty)).toMatchObject({ rows: [{ cells: { length: 6 } }] });
+    expect(await readSpreadsheet(empty)).toMatchObject({ rows: [{ cells: { length: 7 } }] });
     expect((await lists.upload("hoa", empty)).alerts.join()).toContain("không có ai");
   });
 });

@@ -56,7 +56,7 @@ it("accepts a sheet with one arbitrary cell, or names that cell in the error", a
     fc.property(fc.nat(people.length - 1), column, text, async (at, fuzzedColumn, cell) => {
       const page = await uploadAndCheck(people.with(at, { ...people[at], [fuzzedColumn]: cell }));
       const rows = parse(page.html).querySelectorAll("tbody tr");
-      const address = `${"ABCDEF"[peopleColumns.indexOf(fuzzedColumn)]}${at + 2}`;
+      const address = `${"ABCDEFG"[peopleColumns.indexOf(fuzzedColumn)]}${at + 2}`;
       const named = rows.map((row) => row.querySelector("th")?.textContent);
       // Of two duplicate rows, the later one is reported.
       const duplicate = fuzzedColumn === "nomineeName" && cell === people[3]?.nomineeName ? ["A5"] : [];

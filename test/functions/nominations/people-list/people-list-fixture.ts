@@ -13,7 +13,9 @@ import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 /** A spreadsheet row. Omitted fields become empty cells. */
-export type PersonRow = Partial<Record<keyof NominationDetails | "merit" | "whichPerson", string | number>>;
+export type PersonRow = Partial<
+  Record<keyof NominationDetails | "merit" | "whichPerson" | "salutation", string | number>
+>;
 
 /** Builds a valid row. Each `number` gives a different person. */
 export const aPerson = (number: number): PersonRow => ({

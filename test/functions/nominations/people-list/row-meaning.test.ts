@@ -61,9 +61,11 @@ it("says in the preview that a column of awards was compared", async () => {
 });
 
 describe("titles before names", () => {
-  async function draft(...names: string[]) {
+  const draft = (...names: string[]) => draftRows(header, ...names.map((name) => aRow(name)));
+
+  async function draftRows(...rows: string[]) {
     const lists = peopleListDriver(deps);
-    const { location } = await upload(header, ...names.map((name) => aRow(name)));
+    const { location } = await upload(...rows);
     const preview = await lists.request("hoa", location);
     await lists.request("hoa", location, {});
     await lists.request("hoa", location);
@@ -78,6 +80,14 @@ describe("titles before names", () => {
     const { preview, nominees } = await draft("Đ/c Hà Văn Nam", "Bà: Lê Thị Mai", "Ông Hà Nam", "Đ/c Đồng Chí Thanh");
     expect(nominees).toEqual(["-|Hà Văn Nam", "-|Đồng Chí Thanh", "Bà|Lê Thị Mai", "Ông|Hà Nam"]);
     expect(preview.text).toContain("Đ/c Hà Văn Nam → Hà Văn Nam");
+  });
+
+  it("may stand in a column, whose unreadable cells the preview names", async () => {
+    const rows = [aRow("Lê Thu Hà", ";Nữ"), aRow("Phạm Quốc Bảo", ";x")];
+    const { preview, nominees } = await draftRows(`${header};Giới tính`, ...rows);
+    expect(nominees).toEqual(["-|Phạm Quốc Bảo", "Bà|Lê Thu Hà"]);
+    expect(preview.text).toContain("Bà Lê Thu Hà");
+    expect(preview.text).toMatch(/Không lấy danh xưng.*E3 “x”/u);
   });
 
   it("stay where they may be a family name and no other row has one", async () => {

@@ -5,9 +5,9 @@ import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts"
 import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
 import {
   formatListLines,
-  fromSheetRow,
   mixedTable,
   parseListLines,
+  parseListSheet,
 } from "#functions/nominations/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
@@ -67,6 +67,24 @@ it.each([
   ["Lê Bình; HTX Hương Sen; Kế toán", "repeated"],
 ])("names the line and the problem of %j", (line, problem) => {
   expect(check(`Lê Bình; HTX Hương Sen; Kế toán\n\n${line}`).problems).toMatchObject([{ cell: "3", problem }]);
+});
+
+it.each([
+  ["Lê An;Nữ;sen;Giám đốc", { ...an, salutation: "Bà" }, []],
+  ["Lê An;Nam;sen;Giám đốc", { ...an, salutation: "Ông" }, []],
+  ["Ông Lê An;Nam;sen;Giám đốc", { ...an, name: "Ông Lê An", salutation: "Ông" }, []],
+  ["Bà Lê An;Nam;sen;Giám đốc", { ...an, salutation: "Bà" }, ["B2"]],
+  ["Lê An;x;sen;Giám đốc", an, ["B2"]],
+  ["HTX Hương Sen;Nữ;;", sen, ["B2"]],
+])("reads Ông or Bà from the row %j, also after writing it as a line", async (row, nominee, notedCells) => {
+  const csv = `Họ và tên;Giới tính;Đơn vị;Chức vụ\n${row}`;
+  const table = readRecords(await readSpreadsheet(Buffer.from(csv)), mixedTable);
+  const { rows, notes } = parseListSheet(table.outcome === "read" ? table.rows : []);
+
+  const read = { listed: [{ award: "COMMENDATION", nominee }], problems: [] };
+  expect(checkListRows(rows, findUnits)).toEqual(read);
+  expect(check(formatListLines(rows))).toEqual(read);
+  expect(notes.flatMap(({ examples }) => examples.map(({ at }) => at))).toEqual(notedCells);
 });
 
 it("tells two people of one name apart by their position", () => {
@@ -262,7 +280,7 @@ it("takes from a sheet the damaged name of a registered unit, and no new damaged
   const csv =
     "Họ và tên;Đơn vị;Chức vụ\nHTX Su?i M?;xã An Lạc;\nHTX H??ng Sen;xã An Lạc;\nMai H??ng;HTX Su?i M?;Kế toán";
   const table = readRecords(await readSpreadsheet(Buffer.from(csv)), mixedTable);
-  const rows = table.outcome === "read" ? table.rows.map(fromSheetRow) : [];
+  const rows = table.outcome === "read" ? parseListSheet(table.rows).rows : [];
 
   const { listed, problems } = checkListRows(rows, createUnitFinder([{ ...units[0]!, name: "HTX Su?i M?" }]));
   expect(listed[0]?.nominee).toEqual({ ...sen, name: "HTX Su?i M?" });

@@ -3,7 +3,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
-import { fromSheetRow, mixedTable } from "#functions/nominations/commendation/list-sheet.rules.ts";
+import { mixedTable, parseListSheet } from "#functions/nominations/commendation/list-sheet.rules.ts";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import type { TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { cooperativesTable } from "#functions/registry/import/cooperatives-table.rules.ts";
@@ -58,7 +58,7 @@ async function askAboutPeople(file: Uint8Array) {
 const sen = Organisation.parse({ id: "sen", name: "HTX Sen", kind: "cooperative", province: "A", from: "2010-01-01" });
 async function askAboutCommended(file: Uint8Array, storedName = "Y Bạc") {
   const table = await uploadTable(file, mixedTable);
-  const rows = table.outcome === "read" ? table.rows.map(fromSheetRow) : [];
+  const rows = table.outcome === "read" ? parseListSheet(table.rows).rows : [];
   const known = [{ name: storedName, organisationId: sen.id }];
   return checkListRows(rows, createUnitFinder([sen]), known).problems.map(({ cell }) => cell);
 }
