@@ -1,9 +1,11 @@
 import type { Awardee, Decision, SignedRecord } from "../../decision.ts";
 import type { Organisation } from "../../registry/registry.ts";
 import { isPrintable } from "../../values/printable.ts";
+import { formatLegacyLocality } from "../../values/province-name.ts";
 import { isFormerUnitName, nameNominee, namesUnit, replaceFormerNames } from "../registry/nominee-name.rules.ts";
 import { wordMerit } from "../wording/merit-wording.rules.ts";
 import { type WordedUnit, wordNominee } from "../wording/nominee-wording.rules.ts";
+import { completeClosingRank } from "../wording/places.rules.ts";
 
 type Unit = Pick<Organisation, "id"> & WordedUnit;
 
@@ -18,20 +20,26 @@ export function withUnitNames(decision: Decision, units: readonly Unit[]): Decis
 }
 
 /** A line that the desk rewords follows the wording rules even in an older draft. */
-export function wordInDecision({ usesWordingRules }: Decision, awardee: Awardee, unit: Unit | undefined): Awardee {
-  const word = (usesWordingRules ?? awardee.reworded) ? wordAwardee : renameAwardee;
-  return word(unit ? withoutOutdatedSpelling(awardee, unit) : awardee, unit);
+export function wordInDecision(decision: Decision, awardee: Awardee, unit: Unit | undefined): Awardee {
+  const current = unit ? withoutOutdatedSpelling(awardee, unit) : awardee;
+  const followsRules = decision.usesWordingRules ?? awardee.reworded;
+  return followsRules
+    ? wordAwardee(current, unit, decision.localities?.[awardee.province])
+    : renameAwardee(current, unit);
 }
 
-/** Records where the wording rules depart from what was typed. */
-export function wordAwardee(awardee: Awardee, registered: WordedUnit | undefined): Awardee {
+/** Records where the wording rules depart from what was typed. `locality` is the province that ends the line. */
+export function wordAwardee(
+  awardee: Awardee,
+  registered: WordedUnit | undefined,
+  locality: string = formatLegacyLocality(awardee.province),
+): Awardee {
   const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, ...typed } = awardee;
   const { nominee, organisationName, province, merit, reworded } = typed;
   const unit = registered ?? { kind: "unit", name: organisationName, province };
-  const { name, position, workplace } = wordNominee(
-    { ...nominee, position: reworded?.position ?? nominee.position },
-    unit,
-  );
+  const wording = wordNominee({ ...nominee, position: reworded?.position ?? nominee.position }, unit);
+  const { name, position: post, workplace } = wording;
+  const position = post && reworded?.omitsAlliance ? completeClosingRank(post, locality) : post;
   const printedMerit = merit && wordMerit(merit, unit);
 
   const isPerson = nominee.kind === "individual";

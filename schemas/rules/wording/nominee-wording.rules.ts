@@ -3,6 +3,7 @@ import type { Organisation } from "../../registry/registry.ts";
 import { upperFirst } from "../../values/letter-case.ts";
 import { isVietnameseSyllable } from "../../values/syllables.ts";
 import { nameNominee } from "../registry/nominee-name.rules.ts";
+import { replaceFormerShortNames } from "./former-names.rules.ts";
 import { namesProvince } from "./places.rules.ts";
 import { wordPost } from "./post-wording.rules.ts";
 import { findBegunNames, findMentions } from "./unit-mention.rules.ts";
@@ -26,12 +27,13 @@ export type NomineeWording = {
 export function wordNominee(nominee: TypedNominee, unit: WordedUnit | undefined): NomineeWording {
   const { name, position = "" } = nameNominee(nominee, unit);
   if (nominee.kind === "collective") {
-    const words = splitWords(name);
+    const team = replaceFormerShortNames(toPlainText(name), unit);
+    const words = splitWords(team);
     const needsUnit = unit && !isUnitKind(words[0]) && lacksUnit(words, unit);
-    return { name: upperFirst(toPlainText(name)), position: undefined, workplace: needsUnit ? unit.name : undefined };
+    return { name: upperFirst(team), position: undefined, workplace: needsUnit ? unit.name : undefined };
   }
 
-  const post = wordPost(toPlainText(position), {
+  const post = wordPost(replaceFormerShortNames(toPlainText(position), unit), {
     name: unit?.name ?? "",
     address: [unit?.place, unit?.province].join(", "),
     keepsTypedAddress: nominee.namesake !== undefined,

@@ -1,4 +1,4 @@
-import { formatLegacyLocality, stripCityPrefix } from "../../values/province-name.ts";
+import { formatLegacyLocality, namesLocality, stripCityPrefix, stripRank } from "../../values/province-name.ts";
 import {
   containsWords,
   isCapitalised,
@@ -70,6 +70,13 @@ export function namesProvince(words: readonly Word[], province: string): boolean
     if (containsWords(words.slice(index, index + own.length), own)) return !isLocalRank(words[index - 1]);
     return isProvinceRank(word) && startsWithProvinceName(word, next);
   });
+}
+
+/** Completes `UBND tỉnh` with the province that would follow it. A `thành phố` in a province is another place. */
+export function completeClosingRank(post: string, locality: string): string {
+  const [last, rank] = [splitWords(post).at(-1), splitWords(locality)[0]];
+  const endsInRank = last !== undefined && last.key === rank?.key && post.endsWith(last.text);
+  return endsInRank && !namesLocality(post, locality) ? `${post} ${stripRank(locality)}` : post;
 }
 
 function startsWithProvinceName(rank: Word, words: readonly Word[]): boolean {

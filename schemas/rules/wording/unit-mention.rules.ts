@@ -86,6 +86,10 @@ function agreesWithTrade(typed: readonly Word[], trade: readonly Word[]): boolea
   return added.every(isAbbreviation) || listOnlyIn(trade, typed).every(isAbbreviation);
 }
 
+/** Whether the words say nothing but what these names say, so that nothing is lost if a name replaces them. */
+export const staysWithinNames = (words: readonly Word[], names: readonly Word[]): boolean =>
+  words.every((word) => isAmong(names, word) || isFund(word) || isAbbreviation(word) || isRank(word) || isAnd(word));
+
 /** Finds where a text only begins a unit's name, as in `Giám đốc HTX` or `Chủ tịch Liên minh HTX tỉnh`. */
 export function findBegunNames(words: readonly Word[], unitName: readonly Word[]): Mention[] {
   const { kind, trade } = splitUnitName(unitName);

@@ -263,6 +263,13 @@ describe("the alliance", () => {
     expect((await signLine()).place).toBe("tỉnh Kon Tum");
   });
 
+  it("leaves the province once in a post that ends with its rank", async () => {
+    await draft({ ...outsider, position: "Phó Chủ tịch UBND tỉnh" });
+    await reword({ position: "Phó Chủ tịch UBND tỉnh", omitsAlliance: "yes" });
+    const { kind, place } = await signLine();
+    expect([kind, place]).toEqual(["Phó Chủ tịch UBND tỉnh Kon Tum", undefined]);
+  });
+
   it("comes back when the desk clears the box", async () => {
     await draft(office);
     await reword({ omitsAlliance: "yes" });

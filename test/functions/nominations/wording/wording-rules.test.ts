@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { wordAwardee } from "#schemas/rules/decisions/unit-names.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { formatLocality } from "#schemas/values/province-name.ts";
 import { aPerson, aTeam, units } from "./sample-units.ts";
 
 type UnitKey = keyof typeof units;
@@ -147,6 +150,55 @@ describe("a post", () => {
     const post = "Thành viên HTX Thủy Hòa, thôn 3";
     expect(wordNominee({ ...aPerson(post), namesake: post }, units.farm).position).toBe(post);
   });
+});
+
+describe("a renamed unit", () => {
+  const name = "Hợp tác xã Vận tải Hưng Thịnh";
+  const formerName = "Hợp tác xã Dịch vụ Vận tải An Phú";
+  const unit = { ...units.plain, name, calledBefore: [formerName] };
+
+  it.each([
+    ["Phó Giám đốc HTX Vận tải An Phú", `Phó Giám đốc ${name}`],
+    ["Kế toán HTX “An Phú”, xã Tân Lập", `Kế toán ${name}`],
+    ["Giám đốc HTX DV An Phú kiêm Bí thư Chi bộ", `Giám đốc ${name} kiêm Bí thư Chi bộ`],
+    [`Lái xe HTX An Phú, ${formerName}`, `Lái xe ${name}`],
+  ])("stands once, under its new name, in %s", (post, position) => {
+    expect(wordNominee(aPerson(post), unit)).toMatchObject({ position, workplace: undefined });
+  });
+
+  it("stands once, under its new name, in a team's", () => {
+    expect(wordNominee(aTeam("Đội xe HTX Vận tải An Phú"), unit)).toEqual({ name: `Đội xe ${name}` });
+  });
+
+  it.each([
+    "Giám đốc HTX An Phú 2",
+    "Thành viên HTX chăn nuôi An Phú",
+    "Giám đốc HTX dịch vụ vận tải và đại biểu xã An Phú",
+    "Giám đốc HTX An Phú (nay là HTX Hưng Thịnh)",
+  ])("changes no word of %s", (post) => {
+    expect(wordNominee(aPerson(post), unit).position).toBe(post);
+  });
+
+  it("keeps a short name that fits its new name too", () => {
+    const post = "Giám đốc HTX An Phú";
+    expect(wordNominee(aPerson(post), { ...unit, name: "HTX Thương mại An Phú" }).position).toBe(post);
+  });
+});
+
+it.each<[UnitKey, string, string]>([
+  ["alliance", "Phó Chủ tịch UBND tỉnh", "Phó Chủ tịch UBND tỉnh Gia Lai"],
+  ["city", "Phó Chủ tịch UBND TP.", "Phó Chủ tịch UBND TP Hồ Chí Minh"],
+  ["alliance", "Chủ tịch UBND thành phố", "Chủ tịch UBND thành phố, tỉnh Gia Lai"],
+  ["alliance", "Giám đốc Sở Công Thương", "Giám đốc Sở Công Thương, tỉnh Gia Lai"],
+  ["alliance", "Bí thư Đoàn tỉnh Gia Lai, đại biểu HĐND tỉnh", "Bí thư Đoàn tỉnh Gia Lai, đại biểu HĐND tỉnh"],
+])("names the province once where the desk leaves out the %s: %s", (key, post, printed) => {
+  const unit = units[key];
+  const reworded = { at: "2026-10-01T02:00:00.000Z", by: [{ kind: "system" as const }], omitsAlliance: true as const };
+  const typed = { nominationId: "n", nominee: aPerson(post), organisationName: unit.name, province: unit.province };
+  const localities = { [unit.province]: formatLocality(unit) };
+
+  const [line] = formatAwardeeLines({ awardees: [wordAwardee({ ...typed, reworded }, unit)], localities }, []);
+  expect([line?.kind, line?.place].filter(Boolean).join(", ")).toBe(printed);
 });
 
 it.each([
