@@ -49,10 +49,10 @@ export function PrintedLineLinks({ nomination }: Pick<Props, "nomination">) {
   const { language } = usePageContext();
   const { id, nominee, merit } = nomination;
   return (
-    <div class="file-acts">
+    <p class="action row-acts">
       <a href={detailFieldUrl(id, "nomineeName")}>{dossierMessages[language].editNominee[nominee.kind]}</a>
       {merit !== undefined && <a href={meritEditPath(id)}>{submitMessages[language].changeMerit}</a>}
-    </div>
+    </p>
   );
 }
 
