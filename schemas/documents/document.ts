@@ -69,7 +69,7 @@ export const Appendix = z.object({
   title: longLine,
   /** The deciding authority, as written after `của`: `Chủ tịch Liên minh Hợp tác xã Việt Nam`. */
   decidedBy: shortLine,
-  /** Overrides the default column headers. */
+  /** Overrides the default column headers. A post is printed in the column of `place`, so `kind` heads none. */
   columns: z
     .object({
       name: shortLine.optional(),

@@ -47,39 +47,40 @@ function formatAwardee({ name, kind, place, merit, note }: PrintedAwardee) {
   return merit === undefined ? awardee : `${awardee}. Thành tích: ${merit}`;
 }
 
-const fields = ["name", "kind", "place", "merit", "note"] as const satisfies readonly (keyof PrintedAwardee)[];
-
-const defaultColumnTitles = {
-  name: "Họ và tên / Tên tập thể",
-  kind: "Chức vụ",
-  place: "Đơn vị, địa phương",
-  merit: "Thành tích",
-  note: "Ghi chú",
-} as const;
+/** The columns' relative widths. Most people's names fit on one row of theirs. */
+const columnShares = { name: 6.5, about: 7.5, merit: 6, note: 4 } as const;
 
 /** The numbers' column, as a part of the others together. It fits three digits. */
 const numberColumnRatio = 0.07;
 
-/** Outside these lengths, a column would break its words, or take the room of the others. */
-const [minCountedChars, maxCountedChars] = [36, 100];
+const postAndPlaceTitle = "Chức vụ, đơn vị, địa phương";
 
-/** A wider column has fewer lines, so the width grows only with the square root of the longest text. */
-function computeColumnShare(rows: Appendix["rows"], field: keyof PrintedAwardee): number {
-  const longest = Math.max(minCountedChars, ...rows.map((row) => row[field]?.length ?? 0));
-  return Math.sqrt(Math.min(longest, maxCountedChars));
+function withNumberColumn(columns: readonly { readonly title: string; readonly share: number }[]) {
+  const share = numberColumnRatio * sum(columns.map((column) => column.share));
+  return [{ title: "TT", share, align: "centre" } as const, ...columns];
 }
 
-/** Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from 01. */
-export function buildAppendixTable({ columns, rows }: Pick<Appendix, "columns" | "rows">) {
-  const shown = fields.filter((field) => field === "name" || rows.some((row) => row[field] !== undefined));
-  const textColumns = shown.map((field) => ({
-    title: columns?.[field] ?? defaultColumnTitles[field],
-    share: computeColumnShare(rows, field),
-  }));
-  const numberShare = numberColumnRatio * sum(textColumns.map(({ share }) => share));
+/**
+ * Builds the columns and rows of the awardee table in a decision's appendix. Rows are numbered from 01. Post and place
+ * are joined only here, because a signature covers the hash of a document that holds them apart.
+ */
+export function buildAppendixTable({ columns = {}, rows }: Pick<Appendix, "columns" | "rows">) {
+  const hasPosts = rows.some(({ kind }) => kind !== undefined);
+  const titles = {
+    name: columns.name ?? "Họ và tên / Tên tập thể",
+    about: columns.place ?? (hasPosts ? postAndPlaceTitle : "Đơn vị, địa phương"),
+    merit: columns.merit ?? "Thành tích",
+    note: columns.note ?? "Ghi chú",
+  };
+  const cells = rows.map(({ name, kind, place, merit = "", note = "" }) => {
+    const about = [kind, place].filter((part) => part !== undefined).join(", ");
+    return { name, about, merit, note };
+  });
+
+  const shown = (["name", "about", "merit", "note"] as const).filter((field) => cells.some((row) => row[field] !== ""));
   return {
-    columns: [{ title: "TT", share: numberShare, align: "centre" } as const, ...textColumns],
-    rows: rows.map((row, index) => [String(index + 1).padStart(2, "0"), ...shown.map((field) => row[field] ?? "")]),
+    columns: withNumberColumn(shown.map((field) => ({ title: titles[field], share: columnShares[field] }))),
+    rows: cells.map((row, index) => [String(index + 1).padStart(2, "0"), ...shown.map((field) => row[field])]),
   };
 }
 
@@ -92,12 +93,11 @@ export const formatAppendixReference = (
 ): string =>
   `Kèm theo Quyết định số ${formatDocumentNumber(number)}/${code} ${formatDocumentDate(date)} của ${decidedBy}`;
 
-export const submissionColumns = [
-  { title: "TT", share: 1.5, align: "centre" },
-  { title: "Tên tập thể, cá nhân", share: 5.5 },
-  { title: "Chức vụ, đơn vị, địa phương", share: 8 },
-  { title: "Thành tích", share: 6 },
-] as const;
+export const submissionColumns = withNumberColumn([
+  { title: "Tên tập thể, cá nhân", share: columnShares.name },
+  { title: postAndPlaceTitle, share: columnShares.about },
+  { title: "Thành tích", share: columnShares.merit },
+]);
 
 export const buildSubmissionRows = (rows: SubmissionDocument["appendix"]["sections"][number]["rows"]): string[][] =>
   rows.map(({ name, unit, merit }, index) => [String(index + 1).padStart(2, "0"), name, unit, merit]);

@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
 import { drawSubmission } from "#functions/adapters/pdf/draw-submission.ts";
-import type { PrintedAwardee } from "#schemas/documents/document.ts";
+import { buildAppendixTable } from "#schemas/rules/paper-wording.rules.ts";
 import { aSubmissionDocument } from "#test/support/a-submission.ts";
 import { renderPages } from "../../adapters/pdf/render-pages.ts";
 import { medalDecision } from "../../adapters/pdf/sample-decisions.ts";
@@ -17,19 +17,27 @@ const colleague = {
 };
 const merit = "Đã có thành tích xuất sắc trong phát triển kinh tế tập thể năm 2026";
 
-async function countLinesOfPost(rows: PrintedAwardee[]): Promise<number> {
+it.each([
+  ["without merits", [person, colleague]],
+  ["beside merits", [person, colleague].map((row) => ({ ...row, merit }))],
+])("keeps a name on one row of the appendix %s", async (_, rows) => {
   const decision = medalDecision(7);
   const pages = renderPages(await drawDecision({ ...decision, appendix: { ...decision.appendix!, rows } }), 30);
-  const lines = pages.at(-1)!.lines.map(({ text }) => text.trim());
-  const first = lines.findIndex((line) => line.startsWith("Bí thư"));
-  return lines.findIndex((line) => line.startsWith("phường")) - first;
-}
+  expect(pages.at(-1)!.lines.map(({ text }) => text.trim())).toContainEqual(expect.stringContaining(person.name));
+});
 
-it.each([
-  ["without merits", [person, colleague], 3],
-  ["beside merits", [person, colleague].map((row) => ({ ...row, merit })), 4],
-])("gives a long post room in the appendix %s", async (_, rows, lines) => {
-  expect(await countLinesOfPost(rows)).toBe(lines);
+it("gives post, unit and place one column", () => {
+  const { columns, rows } = buildAppendixTable({ rows: [person, { name: "HTX Hương Sen", place: "tỉnh Gia Lai" }] });
+  expect(columns.at(-1)?.title).toBe("Chức vụ, đơn vị, địa phương");
+  expect(rows).toEqual([
+    ["01", person.name, `${post}, ${person.place}`],
+    ["02", "HTX Hương Sen", "tỉnh Gia Lai"],
+  ]);
+});
+
+it("names no post in the heading of a list of collectives", () => {
+  const { columns } = buildAppendixTable({ rows: [{ name: "HTX Hương Sen", place: "tỉnh Gia Lai" }] });
+  expect(columns.at(-1)?.title).toBe("Đơn vị, địa phương");
 });
 
 it("gives a long post room in a submission's appendix", async () => {
