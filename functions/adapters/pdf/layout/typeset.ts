@@ -135,14 +135,36 @@ const splitLongWord = (group: readonly MeasuredWord[], width: number): MeasuredW
 
 /**
  * Breaks centred text into lines of similar length, so that no single word is left under a long line. Dates and
- * compound terms are not split.
+ * compound terms are not split, and neither are clauses, unless that would add a line.
  */
 export function breakBalancedLines(texts: readonly TextRun[], width: number): TextLine[] {
   const runs = texts.map((run) => withWholeDates(run, width));
   const words = splitIntoGroups(runs);
   const unjoined = breakGroups(words, width);
   if (unjoined.length < 2) return unjoined;
-  const groups = joinTerms(words, width);
+
+  const terms = joinTerms(words, width);
+  const lineCount = breakGroups(terms, width).length;
+  const fits = (groups: readonly WordGroup[]) =>
+    groups.every((group) => lineWidth(group) <= width) && breakGroups(groups, width).length <= lineCount;
+  const clauses = clauseEnds.map((end) => joinClauses(terms, end)).find(fits);
+  return breakEvenly(clauses ?? terms, width);
+}
+
+/** In the order of preference: a comma, or else a dash too, which may stand inside a unit's name. */
+const clauseEnds = [/,$/u, /(?:,|(?:^|\s)\p{Pd})$/u];
+
+function joinClauses(groups: readonly WordGroup[], end: RegExp): WordGroup[] {
+  const clauses: MeasuredWord[][] = [[]];
+  for (const group of groups) {
+    clauses.at(-1)?.push(...group);
+    if (end.test(group.at(-1)?.text ?? "")) clauses.push([]);
+  }
+  return clauses.filter((clause) => clause.length > 0);
+}
+
+/** Breaks at the smallest width that adds no line. */
+function breakEvenly(groups: readonly WordGroup[], width: number): TextLine[] {
   const full = breakGroups(groups, width);
   const widest = Math.max(...groups.map(lineWidth));
   let [tooNarrow, enough] = [0, width];

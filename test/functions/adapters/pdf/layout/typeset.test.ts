@@ -61,6 +61,23 @@ describe("lines", () => {
     expect(linesAt(90).join(" ")).toContain("ngày 18 tháng 5 năm 2021");
   });
 
+  it.each([
+    ["after a comma", ["Giám đốc, HTX Nông nghiệp - Dịch vụ Hương Sen,", "xã Đak Đoa, tỉnh Gia Lai"]],
+    [
+      "after a dash, if a clause is too long",
+      ["Tổ sản xuất rau an toàn số 2 -", "Hợp tác xã Nông nghiệp Hương Sen, Gia Lai"],
+    ],
+    ["inside a clause that is too long", ["Giám đốc, Hợp tác xã Nông nghiệp và", "Dịch vụ tổng hợp Hương Sen Đak Đoa"]],
+    [
+      "inside a clause, to save a line",
+      ["Phó Giám đốc phụ trách, HTX Nông nghiệp và", "Dịch vụ Hương Sen, thành phố Buôn Ma Thuột"],
+    ],
+  ])("of a centred text break %s", (_, rows) => {
+    const lines = breakBalancedLines([{ text: rows.join(" "), style: "regular", size: 16 }], 350);
+    const printed = lines.map(({ words }) => words.map(({ text }) => text).join(" "));
+    expect(printed.map((row) => row.replaceAll("\u00a0", " "))).toEqual(rows);
+  });
+
   it("do not separate a bold word from the comma after it", () => {
     const lines = breakLines(
       [
