@@ -3,11 +3,18 @@ import type { DepsFrom } from "#functions/platform/inject.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
 import type { StoredFileRef } from "#functions/ports/decisions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { CheckedCopy, CopyFinding, Filing, RegisterEntry } from "#schemas/documents/external-signing.ts";
+import type {
+  CheckedCopy,
+  CopyFinding,
+  ExternalSigning,
+  Filing,
+  RegisterEntry,
+} from "#schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { signingSeat } from "#schemas/work/obligation.ts";
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
@@ -150,7 +157,21 @@ export async function checkUpload(
   return { ...results, refusal: isDownload ? "original" : undefined };
 }
 
-/** Prefers the stored download, because a unit's address or the site's address may have changed since. */
+/** Finds an earlier download with the same text as a new one. Another release may have laid it out differently. */
+export async function findSameDownload(
+  deps: CheckDeps,
+  { external: { drawn, blank } }: ExternalDecision,
+  bytes: Uint8Array,
+): Promise<ExternalSigning["drawn"]> {
+  const text = canonicalJson(deps.extractDecisionData(bytes));
+  for (const stored of [drawn, blank].filter((file) => file !== undefined)) {
+    const file = await deps.files.download(stored.key, stored.versionId);
+    if (typeof file === "object" && canonicalJson(deps.extractDecisionData(file.bytes)) === text) return stored;
+  }
+  return undefined;
+}
+
+/** Prefers the stored download, because the layout, a unit's address or the site's address may have changed since. */
 async function loadDrawn(deps: CheckDeps, decision: ExternalDecision, entry: RegisterEntry | undefined) {
   const { drawn, blank } = decision.external;
   for (const stored of [drawn, blank].filter((file) => file !== undefined)) {

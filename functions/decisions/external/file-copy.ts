@@ -29,6 +29,7 @@ import {
   copyCheckDependencies,
   drawUnsealed,
   findCopyObstacle,
+  findSameDownload,
   isNumberUsed,
   loadFindings,
 } from "./check-copy.ts";
@@ -195,12 +196,17 @@ async function prepareCopyToSign(
   if (obstacle) return { errors: { date: obstacles[obstacle] } };
 
   const bytes = await drawUnsealed(deps, decision, entry);
-  const stored = await deps.files.save(decision.id, deps.random.id("f"), bytes, "application/pdf");
-  const drawn = { ...stored, sha256: await deps.files.computeHash(stored) };
+  // The earlier download may be out for signing, and the signed copy is compared with the one that is stored.
+  const drawn = (await findSameDownload(deps, decision, bytes)) ?? (await storeDownload(deps, decision, bytes));
 
   const external = { ...decision.external, entry, drawn, ...(!entry && { blank: drawn }), filing: undefined };
   const isSaved = await deps.decisions.saveWithEntry({ ...decision, external });
   return isSaved ? routes.decisionIssue(decision.id) : { errors: { number: errors.usedNumber } };
+}
+
+async function storeDownload({ files, random }: FilingDeps, { id }: SigningDecision, bytes: Uint8Array) {
+  const stored = await files.save(id, random.id("f"), bytes, "application/pdf");
+  return { ...stored, sha256: await files.computeHash(stored) };
 }
 
 async function sendForConfirmation(
