@@ -121,6 +121,7 @@ export async function buildAmendment(
         changes,
         lines,
         citesBriefly: true,
+        quotesPrintedName: true,
         whole,
       },
       openedAt: now,

@@ -61,13 +61,14 @@ function buildLegalBases(decision: Decision, amends: Amendment, bases: readonly 
   return [...laws, original, `Xét đề nghị của ${requester}`, proposer];
 }
 
-function buildChangesArticle(decision: Decision, { act, changes, ...amends }: Amendment): Article {
+function buildChangesArticle(decision: Decision, amends: Amendment): Article {
+  const { act, changes } = amends;
   const cited = formatFullCitation(amends, decision);
   const verb = act === "correct" ? "Đính chính" : "Sửa đổi, bổ sung";
   return {
     paragraphs: [
       `${verb} nội dung ghi tại ${cited} ${lowerFirst(amends.subject)} như sau:`,
-      ...changes.map((change, index) => `${index + 1}. ${formatChange(decision, change, act)}`),
+      ...changes.map((change, index) => `${index + 1}. ${formatChange(decision, change, amends)}`),
     ],
   };
 }
@@ -77,12 +78,14 @@ const partLabels = { name: "Tên", kind: "Chức vụ", place: "Đơn vị, đ�
 function formatChange(
   { awardees }: Decision,
   { nominationId, part, from, to }: AwardeeLineChange,
-  act: Amendment["act"],
+  { act, lines, quotesPrintedName }: Amendment,
 ): string {
-  const nominee = awardees.find((awardee) => awardee.nominationId === nominationId)?.nominee;
+  const index = awardees.findIndex((awardee) => awardee.nominationId === nominationId);
+  const nominee = awardees[index]?.nominee;
+  const name = quotesPrintedName ? lines[index]?.name : nominee?.name;
   const kind = nominee?.kind === "individual" ? "cá nhân" : "tập thể";
   const partLabel = `${partLabels[part]} của ${kind}`;
-  const label = part === "name" ? partLabel : `${partLabel} “${nominee?.name ?? ""}”`;
+  const label = part === "name" ? partLabel : `${partLabel} “${name ?? ""}”`;
   if (from === "") return `${label}: chưa ghi; nay bổ sung là “${to}”.`;
   return act === "correct"
     ? `${label}: đã ghi là “${from}”; nay đính chính là “${to}”.`
