@@ -21,6 +21,7 @@ const vi = (daysOf: DaysOf, page = namePages("vi"), button = nameButtons("vi")) 
       Với hệ thống mới, người quản trị mở ${page.registry} và làm theo bảng ${button.checklist}, trừ việc mở đợt xét.
       Mỗi năm, xem lại ${page.clusters} và ${page.regulations}.
       Ở trang ${page.law}, đánh dấu ${button.confirmLaw} cho từng nội dung; nếu không, quyết định sẽ thiếu căn cứ hoặc tiền thưởng.
+      Khi mức lương cơ sở thay đổi, thêm mức mới ở trang đó trước khi trình ký: số tiền thưởng đã ký không sửa được.
       Có lịch nghỉ mới thì người quản trị mở ${page.daysOff}, bấm ${button.addDayOff}.`,
     "Mở đăng ký thi đua": lines`
       Khi năm đó đã có cụm, mở ${page.newCampaign}.
@@ -121,6 +122,7 @@ const en = (daysOf: DaysOf, page = namePages("en"), button = nameButtons("en")) 
       In a new system, an administrator opens ${page.registry} and follows the list ${button.checklist}, but opens no season yet.
       Each year, check ${page.clusters} and ${page.regulations}.
       On ${page.law}, tick ${button.confirmLaw} for each entry, or decisions will omit that legal basis or prize.
+      When the base salary changes, add the new one there before the next signature, because a signed amount cannot be corrected.
       For new days off, an administrator opens ${page.daysOff} and presses ${button.addDayOff}.`,
     "Open the registration": lines`
       Once the year has its clusters, open ${page.newCampaign}.

@@ -21,6 +21,7 @@ const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
   unprintable: "blocks",
   "corrected-name": "own-answer",
   "reworded-line": "own-answer",
+  "edited-merit": "own-answer",
   "dropped-rewording": "own-answer",
   objection: "own-answer",
   office: "own-answer",

@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const editMeritMessages = defineMessages({
   vi: {
     title: "Sửa câu thành tích",
-    lead: "Chỉ sửa được khi quyết định chưa ký. Hồ sơ vẫn giữ nguyên câu do đơn vị viết.",
+    lead: "Chỉ sửa được khi quyết định chưa ký. Người ký thấy cả hai câu; hồ sơ vẫn giữ nguyên câu do đơn vị viết.",
     save: "Lưu vào dự thảo",
     back: "Quay lại quyết định",
     stored: (merit: string) => `Câu đang ghi: “${merit}”.`,
@@ -12,7 +12,7 @@ export const editMeritMessages = defineMessages({
   },
   en: {
     title: "Edit the merit line",
-    lead: "It can be edited until the decision is signed. The dossier retains the nominating unit's text.",
+    lead: "It can be edited until the decision is signed. The signer sees both sentences, and the dossier retains the nominating unit's text.",
     save: "Save to the draft",
     back: "Back to the decision",
     stored: (merit: string) => `The current line is “${merit}”.`,

@@ -1,3 +1,4 @@
+import { withMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -48,6 +49,7 @@ export async function loadAwardeeConcerns(
 
   const judge = viewer && (await loadJudge(deps, viewer));
   const ownCaseIds = open.filter((one) => judge && isOwnDeskCase(one, judge)).map(({ id }) => id);
+  const submittedMerits = new Map(open.map(({ id, merit }) => [id, merit]));
   const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
 
   return awardees.flatMap((awardee, index) => {
@@ -60,6 +62,8 @@ export async function loadAwardeeConcerns(
     const name = printed.respelled?.line.name;
     if (name !== undefined) concerns.push({ kind: "corrected-name", before: nominee.name, name });
     if (printed.reworded) concerns.push(describeRewording(current, printed, units));
+    if (printed.meritEdit)
+      concerns.push(...describeMeritEdit(current, printed, submittedMerits.get(nominationId), units));
     if (printed.droppedRewording) concerns.push({ kind: "dropped-rewording" });
     if (conflictingIds.has(nominationId)) concerns.push(signerConflict);
     if (findUnprintableTexts(lines[index]?.line).length > 0) concerns.push({ kind: "unprintable" });
@@ -73,6 +77,18 @@ function describeRewording(decision: Decision, awardee: Awardee, units: readonly
     .join();
   const before = quoteLine(previewLine(decision, withoutRewording(awardee), units));
   return { kind: "reworded-line", before, line };
+}
+
+/** Empty if the desk has gone back to the dossier's merit, or has only tidied it as the wording rules would. */
+function describeMeritEdit(
+  decision: Decision,
+  awardee: Awardee,
+  submitted: string | undefined,
+  units: readonly Organisation[],
+): Concern[] {
+  const { merit } = formatAwardeeLines({ ...decision, awardees: [awardee] }, units)[0] ?? {};
+  const { merit: before } = previewLine(decision, withMerit(awardee, submitted ?? ""), units);
+  return merit === before ? [] : [{ kind: "edited-merit", before, merit }];
 }
 
 /**

@@ -1,4 +1,9 @@
-import { lacksConfirmedPrize } from "#functions/nominations/prize/prize.rules.ts";
+import {
+  type BaseSalary,
+  calculatePrize,
+  findBaseSalary,
+  lacksConfirmedPrize,
+} from "#functions/nominations/prize/prize.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
@@ -67,4 +72,21 @@ export async function loadUnconfirmedLaw(
     unconfirmedTexts: listUnconfirmedTexts(register, day),
     lacksPrize: lacksConfirmedPrize(paid, day, register),
   };
+}
+
+/** The base salary on which a decision's amounts rest. Undefined if it states none. */
+export async function loadPrizeSalary(
+  { clock, registry }: DraftDeps,
+  { amends, approval, award, awardees, cancelled, legalTerms }: Decision,
+): Promise<BaseSalary | undefined> {
+  if (amends || cancelled) return undefined;
+  const register = buildLegalRegister(await registry.listLegalChanges(), approval?.at);
+  const day = toLocalDate(approval?.at ?? clock.now());
+
+  const paid = awardees.map(({ nominee }) => ({ award, kind: nominee.kind }));
+  const prizes = paid.map(({ kind }) => ({ kind, dong: calculatePrize(award, kind, day, register) }));
+  const statesAmounts = prizes.some(({ dong }) => dong !== undefined) && !lacksConfirmedPrize(paid, day, register);
+  // An approval stores only the amounts, and a later release may have corrected the catalogue's salary.
+  const isAsApproved = !approval || prizes.every(({ kind, dong }) => legalTerms?.prizeDong[kind] === dong);
+  return statesAmounts && isAsApproved ? findBaseSalary(day, register) : undefined;
 }

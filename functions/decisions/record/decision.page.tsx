@@ -1,9 +1,9 @@
+import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
 import type { Interruption } from "#functions/nominations/turn/interruption.rules.ts";
 import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
-import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { unsentMessages } from "#functions/platform/mails/unsent.messages.ts";
@@ -17,9 +17,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { decisionLegalStatus, unrevokedAwardees } from "../archive/legal-status.rules.ts";
-import { awardeeMessages } from "../awardees/awardees.messages.ts";
-import { describePrizeTotal, grantsAwards } from "../awardees/awardees.rules.ts";
+import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
 import { AwardeeConcernsCard, RedraftNotice } from "../concerns/awardee-concerns.page.tsx";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { CorrectedNamesNotice } from "../document/corrected-names.page.tsx";
@@ -33,6 +31,7 @@ import { formatSigner } from "../sign/signer.rules.ts";
 import { IssuedBy } from "../verify/verdict.page.tsx";
 import { AwardeeList } from "./awardee-list.page.tsx";
 import { AmendingActions, DraftActions, listIssuedActions } from "./decision-actions.page.tsx";
+import { DecisionFacts } from "./decision-facts.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
 import { decisionListMessages } from "./decisions.messages.ts";
@@ -53,6 +52,7 @@ type DecisionView = {
   readonly reminderRefusal?: SignerReminderRefusal | "unsent" | undefined;
   readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
+  readonly salary: BaseSalary | undefined;
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
   readonly replacement?: ReplacementProgress | undefined;
@@ -159,7 +159,7 @@ function StateCard(view: DecisionView) {
       {decision.cancelled && <p>{formatCancellationReason(decision.cancelled, language)}</p>}
       <SignerAndDeadline {...view} />
       <DraftActions {...view} />
-      <DecisionFacts decision={decision} />
+      <DecisionFacts decision={decision} salary={view.salary} />
     </div>
   );
 }
@@ -174,7 +174,7 @@ function SignerAndDeadline({ decision, signer, step }: DecisionView) {
   return decision.state === "waiting" ? <p>{`${signer ?? messages.noSigner} · ${messages.due}: ${due}`}</p> : null;
 }
 
-function IssuedDecision({ decision, subject, paper, lines, allianceIds, replacement }: DecisionView) {
+function IssuedDecision({ decision, subject, paper, lines, allianceIds, replacement, salary }: DecisionView) {
   return (
     <div class={paper && "beside verified"}>
       <div class="card verdict">
@@ -183,7 +183,7 @@ function IssuedDecision({ decision, subject, paper, lines, allianceIds, replacem
         </div>
         <div class="gist glance">
           <h2 lang="vi">{subject}</h2>
-          <DecisionFacts decision={decision} />
+          <DecisionFacts decision={decision} salary={salary} />
         </div>
       </div>
       {paper && (
@@ -224,32 +224,6 @@ function Standing({ decision }: Pick<DecisionView, "decision">) {
       )}
     </Notice>
   );
-}
-
-/** An amendment's grounds, or the prize money that a decision grants. */
-function DecisionFacts({ decision }: Pick<DecisionView, "decision">) {
-  const { language } = usePageContext();
-  const messages = decisionDetailMessages[language];
-  const { amends } = decision;
-  if (amends) {
-    const original = (
-      <a href={routes.decision(amends.decisionId)}>{messages.amends(formatDecisionNumber(amends.number))}</a>
-    );
-    return (
-      <SummaryList
-        rows={[
-          { label: messages.subject, value: original },
-          { label: messages.reason, value: amends.reason },
-          { label: messages.basis, value: amends.basis },
-          { label: messages.askedBy, value: amends.askedBy },
-        ]}
-      />
-    );
-  }
-  if (!grantsAwards(decision)) return null;
-
-  const total = describePrizeTotal(decision, unrevokedAwardees(decision), language);
-  return <SummaryList rows={[{ label: awardeeMessages[language].total, value: total }]} />;
 }
 
 type UndeliveredProps = { readonly decision: Decision; readonly unreached: readonly UnreachedRecipient[] };

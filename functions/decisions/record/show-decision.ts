@@ -17,7 +17,7 @@ import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision, composeIssuedDecision } from "../document/compose-decision.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
-import { loadCurrentText, loadUnconfirmedLaw } from "../document/load-draft.ts";
+import { loadCurrentText, loadPrizeSalary, loadUnconfirmedLaw } from "../document/load-draft.ts";
 import { loadCurrentList, toSigner } from "../sign/approve-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
 import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
@@ -73,6 +73,7 @@ export async function showDecision(
     lines: lines.filter(({ nominationId }) => currentIds.has(nominationId)),
     allianceIds: units.filter(({ kind }) => kind === "provincial-alliance").map(({ id }) => id),
     ...unconfirmedLaw,
+    salary: await loadPrizeSalary(deps, current),
     listed,
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),

@@ -1,6 +1,8 @@
 import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";
 import { ChecksFold, ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
 import { maxNamesAtOnce, splitShared } from "#functions/nominations/concerns/roster.rules.ts";
+import { BaseSalaryNote } from "#functions/nominations/prize/base-salary.page.tsx";
+import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -21,6 +23,7 @@ type Props = {
   /** With the legal terms that a signature today would store. */
   readonly decision: Decision;
   readonly subject: string;
+  readonly salary: BaseSalary | undefined;
   readonly listed: readonly AwardeeConcerns[];
   readonly session: Session | undefined;
   readonly absent: readonly AbsentNominee[];
@@ -72,7 +75,7 @@ function AbsentNominees({ absent }: Pick<Props, "absent">) {
 }
 
 /** The awardees' own warnings, then the decision in short: what is granted to whom, with which votes, and who is left out. */
-export function EvidenceCards({ decision, subject, session, listed, absent }: Props) {
+export function EvidenceCards({ decision, subject, salary, session, listed, absent }: Props) {
   const { nominees: withOwnConcerns } = splitShared(listed);
   const hasWarning = withOwnConcerns.some(({ concerns }) => concerns.some((one) => getGravity(one) !== "fact"));
   // A plain fact, such as an earlier award, needs no card while its awardee's row is in sight.
@@ -87,6 +90,7 @@ export function EvidenceCards({ decision, subject, session, listed, absent }: Pr
         <h2 lang="vi">{subject}</h2>
         {vote && <VoteSummary decision={decision} session={vote} />}
         <PrizeTotal decision={decision} />
+        <BaseSalaryNote salary={salary} />
         <AwardeeVotes decision={decision} session={vote} notes={areNotesOnRows ? withOwnConcerns : []} />
         {!decision.amends && <ChecksFold nominees={listed} />}
         <AbsentNominees absent={absent} />

@@ -1,4 +1,5 @@
 import { ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
+import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
 import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { ChoiceButton } from "#functions/platform/components/forms/button.tsx";
@@ -58,6 +59,7 @@ type Props = {
   readonly listed: readonly AwardeeConcerns[];
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly legalTerms: LegalTerms;
+  readonly salary: BaseSalary | undefined;
   readonly lacksPrize: boolean;
   readonly changes: ListChanges;
   readonly absent: readonly AbsentNominee[];
@@ -105,6 +107,7 @@ export function SignDecisionPage(props: Props) {
         <EvidenceCards
           decision={{ ...decision, legalTerms: props.legalTerms }}
           subject={paper.subject}
+          salary={props.salary}
           session={props.session}
           listed={withoutLateRequests(props)}
           absent={props.absent}

@@ -14,7 +14,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
 import { selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { composeIssuedDecision, loadLegalTerms } from "../document/compose-decision.ts";
-import { loadUnconfirmedLaw } from "../document/load-draft.ts";
+import { loadPrizeSalary, loadUnconfirmedLaw } from "../document/load-draft.ts";
 import { findEarlierIssue } from "../issue/number-decision.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import type { RestoreFindings } from "../restored/lost-decisions.page.tsx";
@@ -215,6 +215,7 @@ async function showDraft(deps: SignDeps, request: LinkRequest, draft: DraftToSig
     ...content,
     ...unconfirmedLaw,
     legalTerms,
+    salary: await loadPrizeSalary(deps, decision),
     decision,
     season: seasonName,
     changes,

@@ -29,6 +29,7 @@ export const concernMessages = defineMessages({
       unprintable: "có chữ không in được",
       "corrected-name": "có tên đã được sửa",
       "reworded-line": "có dòng in đã viết lại",
+      "edited-merit": "có câu thành tích đã được sửa",
       "dropped-rewording": "không in theo cách viết đã sửa",
       objection: "có ý kiến phản đối",
       office: "có cơ quan không thống nhất",
@@ -75,6 +76,9 @@ export const concernMessages = defineMessages({
       `Hồ sơ ghi “${before}”; quyết định in “${name}”. Đây có thể là một người hoặc tập thể khác, và đơn vị chưa xác nhận tên mới.`,
     reworded: (before: string, line: string) =>
       `Theo hồ sơ: “${before}”. Ban Tổ chức cán bộ viết lại, và quyết định in: “${line}”.`,
+    editedMerit: (before: string, merit: string) =>
+      `Thành tích theo hồ sơ: ${before}. Ban Tổ chức cán bộ sửa lại, và quyết định in: ${merit}.`,
+    standardMerit: "câu chung của hình thức khen thưởng này",
     droppedRewording: "Đơn vị nay có người cùng họ tên, nên quyết định in chức vụ và đơn vị theo hồ sơ.",
     renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
     warnings: {
@@ -103,6 +107,7 @@ export const concernMessages = defineMessages({
       unprintable: "with letters that cannot be printed",
       "corrected-name": "with a corrected name",
       "reworded-line": "with a reworded line",
+      "edited-merit": "with an edited merit",
       "dropped-rewording": "not printed as reworded",
       objection: "objected to",
       office: "with an office’s concern",
@@ -148,6 +153,9 @@ export const concernMessages = defineMessages({
       `The dossier says “${before}”; the decision prints “${name}”. This may be another person or team, and the unit has not confirmed the new name.`,
     reworded: (before, line) =>
       `The dossier gives “${before}”. The desk reworded it, and the decision prints “${line}”.`,
+    editedMerit: (before, merit) =>
+      `The dossier gives ${before}. The desk edited it, and the decision prints ${merit}.`,
+    standardMerit: "the award’s standard sentence",
     droppedRewording:
       "The unit now has another person of this name, so the decision prints the dossier’s post and unit.",
     renamed: (before, name) => `“${before}” is now “${name}”.`,
@@ -219,6 +227,8 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return [messages.corrected(concern.before, concern.name)];
     case "reworded-line":
       return [messages.reworded(concern.before, concern.line)];
+    case "edited-merit":
+      return [messages.editedMerit(quoteMerit(concern.before, language), quoteMerit(concern.merit, language))];
     case "dropped-rewording":
       return [messages.droppedRewording];
     case "new-name":
@@ -232,6 +242,9 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return [];
   }
 }
+
+const quoteMerit = (merit: string | undefined, language: Language): string =>
+  merit === undefined ? concernMessages[language].standardMerit : `“${merit}”`;
 
 const formatOtherDossier = (
   { position, reference }: Pick<Extract<Concern, { kind: "duplicate" }>, "position" | "reference">,

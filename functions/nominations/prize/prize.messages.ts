@@ -8,11 +8,15 @@ export const prizeMessages = defineMessages({
     title: "Chưa xác nhận mức thưởng",
     consequence: "Quyết định sẽ không ghi số tiền thưởng, trừ khi Ban Tổ chức cán bộ xác nhận mức thưởng trước khi ký.",
     confirm: "Xác nhận mức thưởng và lương cơ sở",
+    salary: (dong: number, day: string) =>
+      `Tiền thưởng tính theo mức lương cơ sở ${dong.toLocaleString("vi-VN")} đồng, áp dụng từ ngày ${day}.`,
   },
   en: {
     highestTitleOnly: "A nominee who earns several titles at once, for the same period, is paid only for the highest.",
     title: "The prize is not confirmed",
     consequence: "The decision will state no prize money, unless the desk confirms the rate before it is signed.",
     confirm: "Confirm the rate and the base salary",
+    salary: (dong, day) =>
+      `The prize rests on the base salary of ${dong.toLocaleString("en-GB")} đồng, which took effect on ${day}.`,
   },
 });

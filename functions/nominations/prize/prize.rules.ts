@@ -1,9 +1,15 @@
 import { type AwardCode, getAward, type NomineeKind } from "#schemas/catalogue/awards.ts";
 import { prizeRoundingDong } from "#schemas/catalogue/prizes.ts";
 import { selectLegalRows } from "#schemas/law/legal-register.rules.ts";
-import type { LegalRegister } from "#schemas/law/legal-register.ts";
+import type { LegalRegister, LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { isInForce } from "#schemas/values/dates.ts";
+
+export type BaseSalary = LegalRowOf<"salary">;
+
+/** Undefined unless the salary of that day is confirmed. */
+export const findBaseSalary = (day: LocalDate, register: LegalRegister): BaseSalary | undefined =>
+  selectLegalRows(register, "salary").find((row) => !row.unconfirmed && isInForce(row, day));
 
 /** Returns the prize in đồng, or undefined unless both the multiple and the salary are confirmed. */
 export function calculatePrize(
@@ -12,7 +18,7 @@ export function calculatePrize(
   day: LocalDate,
   register: LegalRegister,
 ): number | undefined {
-  const salary = selectLegalRows(register, "salary").find((row) => !row.unconfirmed && isInForce(row, day));
+  const salary = findBaseSalary(day, register);
   const tenths = selectLegalRows(register, "multiple").find(
     (row) => !row.unconfirmed && row.awards.includes(award) && isInForce(row, day),
   )?.tenths[kind];

@@ -5,7 +5,7 @@ import { concernMessages } from "#functions/nominations/concerns/concerns.messag
 import { refreshConcerns, refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { buildRequestFacts } from "#functions/nominations/questions/council-requests.rules.ts";
 import { recordQuestionOrAnswer } from "#functions/nominations/questions/record-question.ts";
-import type { ConcernKind } from "#schemas/nominations/concern.ts";
+import { Concern, type ConcernKind } from "#schemas/nominations/concern.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
@@ -32,6 +32,8 @@ type Cause = {
   readonly says: string;
   /** The table offers it with the others. */
   readonly isOnlyMarked?: true;
+  /** It concerns only the body that votes. */
+  readonly isOnlyAtVote?: true;
 };
 
 const record = (past: Partial<PastAward>) => async () => {
@@ -56,16 +58,28 @@ async function nominateNamesake() {
   await refreshConcerns(deps, await deps.nominations.findMany([other.id]));
 }
 
-type SigningKind = "corrected-name" | "dropped-rewording" | "reworded-line" | "signer-conflict" | "unprintable";
+/** These arise only at signing, and are tested with it. */
+const signingKinds = [
+  "corrected-name",
+  "dropped-rewording",
+  "edited-merit",
+  "reworded-line",
+  "signer-conflict",
+  "unprintable",
+];
 
-/** The kinds that arise only at signing are tested with it. Any other new kind needs a cause here. */
-const causes: Record<Exclude<ConcernKind, SigningKind>, Cause> = {
+const causes: Partial<Record<ConcernKind, Cause>> = {
   hold: { after: () => deps.change({ objected: deps.clock.now() }), says: "Từ ngày 10/10/2022" },
   duplicate: { fields: { award: "MEDAL_COOP" }, after: record({ award: "MEDAL_COOP" }), says: "chỉ tặng một lần" },
   objection: { after: () => deps.upholdObjection(), says: "Phản đối có cơ sở" },
   office: { after: () => deps.change({ against: 2 }), says: "2 cơ quan được hỏi" },
   question: { after: ask({}), says: "Có câu hỏi chưa được trả lời" },
   request: { after: ask(buildRequestFacts(anId("s", 1), "2022-10-16T10:00:00.000Z")), says: "Chưa có trả lời" },
+  resubmitted: { fields: { resubmittedTo: "council-vote" }, says: "đã trả lại hồ sơ này", isOnlyAtVote: true },
+  renominated: {
+    fields: { renominates: { otherId: anId("n", 2), reference: "22-0002" } },
+    says: "không được chọn. Mã hồ sơ kia: 22-0002",
+  },
   namesake: { before: nominateNamesake, says: "là Thủ quỹ. Mã hồ sơ kia: 22-0001" },
   "same-award": { after: record({ award: "MERIT_CHAIR", year: 2022 }), says: "trong năm" },
   "reused-titles": {
@@ -106,37 +120,47 @@ const causes: Record<Exclude<ConcernKind, SigningKind>, Cause> = {
   "abolished-address": { ...ofUnit({ place: "xã Ba Vì, tỉnh Hà Tây" }), says: "Tỉnh Hà Tây", isOnlyMarked: true },
 };
 
-describe.each(Object.entries(causes))("the concern %s", (kind, { fields, before, after, says, isOnlyMarked }) => {
-  const arrange = async (stage: (typeof stages)[number], invite?: () => Promise<void>) => {
-    await before?.();
-    await deps.nominateAt(stage, fields);
-    await invite?.();
-    await after?.();
-  };
-  const expectShown = (text: string) => {
-    // An objection is marked by its finding, and a summary states earlier awards without a mark.
-    if (kind !== "objection" && kind !== "earlier-awards")
-      expect(text.toLowerCase()).toContain(concernMessages.vi.kinds[kind as ConcernKind].toLowerCase());
-    expect(text).toContain(says);
-  };
-
-  it("is on the dossier's pages and in the table", async () => {
-    await arrange("appraisal");
-    // A page about one dossier checks the records itself.
-    for (const show of kind === "unchecked" ? [] : [deps.pages.dossier, deps.pages.review])
-      expectShown(textOf(await show()));
-    const table = await deps.pages.table();
-    expectShown(textOf(table));
-    expect(String(table.body).includes('name="approve"')).toBe(isOnlyMarked === true);
-  });
-
-  it("is on the ballot", async () => {
-    await arrange("council-vote", deps.openVote);
-    expectShown(textOf(await deps.pages.ballot()));
-  });
-
-  it("is on the signing page", async () => {
-    await arrange("decision", deps.askSigner);
-    expectShown(textOf(await deps.pages.signing()));
-  });
+it("has a cause for every kind of concern that arises before the signing", () => {
+  const kinds = Concern.options.map(({ shape }) => shape.kind.value);
+  expect([...Object.keys(causes), ...signingKinds].toSorted()).toEqual(kinds.toSorted());
 });
+
+describe.each(Object.entries(causes))(
+  "the concern %s",
+  (kind, { fields, before, after, says, isOnlyMarked, isOnlyAtVote }) => {
+    const arrange = async (stage: (typeof stages)[number], invite?: () => Promise<void>) => {
+      await before?.();
+      await deps.nominateAt(stage, fields);
+      await invite?.();
+      await after?.();
+    };
+    const expectShown = (text: string) => {
+      // An objection is marked by its finding, and a summary states earlier awards without a mark.
+      if (kind !== "objection" && kind !== "earlier-awards")
+        expect(text.toLowerCase()).toContain(concernMessages.vi.kinds[kind as ConcernKind].toLowerCase());
+      expect(text).toContain(says);
+    };
+
+    it("is on the ballot", async () => {
+      await arrange("council-vote", deps.openVote);
+      expectShown(textOf(await deps.pages.ballot()));
+    });
+
+    if (isOnlyAtVote) return;
+
+    it("is on the dossier's pages and in the table", async () => {
+      await arrange("appraisal");
+      // A page about one dossier checks the records itself.
+      for (const show of kind === "unchecked" ? [] : [deps.pages.dossier, deps.pages.review])
+        expectShown(textOf(await show()));
+      const table = await deps.pages.table();
+      expectShown(textOf(table));
+      expect(String(table.body).includes('name="approve"')).toBe(isOnlyMarked === true);
+    });
+
+    it("is on the signing page", async () => {
+      await arrange("decision", deps.askSigner);
+      expectShown(textOf(await deps.pages.signing()));
+    });
+  },
+);
