@@ -26,8 +26,10 @@ export const renderAppendixWithPdfkit = (
 
   const drawRow = (cells: readonly string[], head: boolean) => {
     document.font(head ? face.bold : face.regular).fontSize(13);
+    // PDFKit counts the space after a line's last word, which the product's typesetter does not.
+    const trailingSpace = document.widthOfString(" ");
     const set = (at: number) => ({
-      width: (parts[at] ?? 0) * unit - 8,
+      width: (parts[at] ?? 0) * unit - 8 + trailingSpace,
       align: head || at === 0 ? ("center" as const) : ("left" as const),
     });
     const height = Math.max(...cells.map((text, at) => document.heightOfString(text, set(at)))) + 6;
