@@ -53,13 +53,20 @@ export const Concern = z.discriminatedUnion("kind", [
   /** A freeze, or an objection that awaits its answer. */
   z.object({ kind: z.literal("hold"), since: Instant }),
   z.object({ kind: z.literal("duplicate"), ...rival }),
-  /** This and the next five arise only at signing. */
+  /** This and the next six arise only at signing. */
   z.object({ kind: z.literal("signer-conflict") }),
   z.object({ kind: z.literal("unprintable") }),
   z.object({ kind: z.literal("corrected-name"), before: NonEmptyString, name: NonEmptyString }),
   z.object({ kind: z.literal("reworded-line"), before: NonEmptyString, line: NonEmptyString }),
   /** The desk replaced the dossier's merit line. An absent one stands for the award's standard sentence. */
   z.object({ kind: z.literal("edited-merit"), before: NonEmptyString.optional(), merit: NonEmptyString.optional() }),
+  /** The wording rules took the nominee of an alliance for an outsider. */
+  z.object({
+    kind: z.literal("omitted-alliance"),
+    alliance: NonEmptyString,
+    line: NonEmptyString,
+    isPerson: z.boolean(),
+  }),
   /** A namesake appeared after the desk had reworded the line, so it is printed as submitted. */
   z.object({ kind: z.literal("dropped-rewording") }),
   /** The sessions of data format 7 stored no findings. `answer` quotes the desk on the objections that it upheld. */

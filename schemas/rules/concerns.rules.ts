@@ -36,6 +36,7 @@ const effects: Readonly<Record<ConcernKind, ConcernEffect>> = {
   "unit-ended": "own-answer",
   figure: "own-answer",
   unchecked: "own-answer",
+  "omitted-alliance": "marked",
   citation: "marked",
   "told-apart": "marked",
   "earlier-awards": "marked",

@@ -28,7 +28,8 @@ type RosterSource = Pick<Props, "listed"> & {
 export function AwardeeConcernsCard({ decision, listed }: Props) {
   const pageContext = usePageContext();
   if (decision.amends) return null;
-  const standsOut = (one: Concern) => (needsOwnAnswer(one) && one.kind !== "unchecked") || isAboutUnit(one);
+  const standsOut = (one: Concern) =>
+    (needsOwnAnswer(one) && one.kind !== "unchecked") || isAboutUnit(one) || one.kind === "omitted-alliance";
   const isTooLate = decision.approval !== undefined && listed.some(({ concerns }) => concerns.some(standsOut));
   return (
     <ListedConcerns nominees={toRoster({ listed }, pageContext)}>

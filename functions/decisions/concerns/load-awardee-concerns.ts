@@ -1,4 +1,3 @@
-import { withMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -6,15 +5,13 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
 import { sortConcerns } from "#schemas/rules/concerns.rules.ts";
-import { formatAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { findUnprintableTexts } from "#schemas/values/printable.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
-import { previewLine, quoteLine, withoutRewording } from "../document/reworded-line.rules.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 import type { AwardeeConcerns } from "./awardee-concerns.rules.ts";
+import { describeMeritEdit, describeOmittedAlliance, describeRewording } from "./line-concerns.rules.ts";
 
 const signerConflict: Concern = { kind: "signer-conflict" };
 
@@ -50,6 +47,7 @@ export async function loadAwardeeConcerns(
   const judge = viewer && (await loadJudge(deps, viewer));
   const ownCaseIds = open.filter((one) => judge && isOwnDeskCase(one, judge)).map(({ id }) => id);
   const submittedMerits = new Map(open.map(({ id, merit }) => [id, merit]));
+  const unitsById = new Map(units.map((unit) => [unit.id, unit]));
   const conflictingIds = new Set(conflicting.map(({ nominationId }) => nominationId));
 
   return awardees.flatMap((awardee, index) => {
@@ -64,31 +62,12 @@ export async function loadAwardeeConcerns(
     if (printed.reworded) concerns.push(describeRewording(current, printed, units));
     if (printed.meritEdit)
       concerns.push(...describeMeritEdit(current, printed, submittedMerits.get(nominationId), units));
+    concerns.push(...describeOmittedAlliance(printed, lines[index]?.line, unitsById.get(nominee.organisationId)));
     if (printed.droppedRewording) concerns.push({ kind: "dropped-rewording" });
     if (conflictingIds.has(nominationId)) concerns.push(signerConflict);
     if (findUnprintableTexts(lines[index]?.line).length > 0) concerns.push({ kind: "unprintable" });
     return { awardee, concerns: sortConcerns(concerns), isOwnCase: ownCaseIds.includes(nominationId) };
   });
-}
-
-function describeRewording(decision: Decision, awardee: Awardee, units: readonly Organisation[]): Concern {
-  const line = formatAwardeeLines({ ...decision, awardees: [awardee] }, units)
-    .map(quoteLine)
-    .join();
-  const before = quoteLine(previewLine(decision, withoutRewording(awardee), units));
-  return { kind: "reworded-line", before, line };
-}
-
-/** Empty if the desk has gone back to the dossier's merit, or has only tidied it as the wording rules would. */
-function describeMeritEdit(
-  decision: Decision,
-  awardee: Awardee,
-  submitted: string | undefined,
-  units: readonly Organisation[],
-): Concern[] {
-  const { merit } = formatAwardeeLines({ ...decision, awardees: [awardee] }, units)[0] ?? {};
-  const { merit: before } = previewLine(decision, withMerit(awardee, submitted ?? ""), units);
-  return merit === before ? [] : [{ kind: "edited-merit", before, merit }];
 }
 
 /**

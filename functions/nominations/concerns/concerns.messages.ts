@@ -30,6 +30,7 @@ export const concernMessages = defineMessages({
       "corrected-name": "có tên đã được sửa",
       "reworded-line": "có dòng in đã viết lại",
       "edited-merit": "có câu thành tích đã được sửa",
+      "omitted-alliance": "không in tên Liên minh",
       "dropped-rewording": "không in theo cách viết đã sửa",
       objection: "có ý kiến phản đối",
       office: "có cơ quan không thống nhất",
@@ -79,6 +80,13 @@ export const concernMessages = defineMessages({
     editedMerit: (before: string, merit: string) =>
       `Thành tích theo hồ sơ: ${before}. Ban Tổ chức cán bộ sửa lại, và quyết định in: ${merit}.`,
     standardMerit: "câu chung của hình thức khen thưởng này",
+    omittedAlliance: (line: string, alliance: string) =>
+      `Quyết định in “${line}”, không kèm “${alliance}”, như với người hoặc tập thể ngoài Liên minh.`,
+    restoreAlliance: {
+      person:
+        "Nếu đây là người của Liên minh, trước khi ký, Ban Tổ chức cán bộ chọn “Sửa chức vụ, đơn vị” và ghi tên Liên minh ngay sau chức vụ ở Liên minh.",
+      team: "Nếu đây là tập thể của Liên minh, chỉ thêm được tên Liên minh bằng quyết định đính chính, sau khi ban hành.",
+    },
     droppedRewording: "Đơn vị nay có người cùng họ tên, nên quyết định in chức vụ và đơn vị theo hồ sơ.",
     renamed: (before: string, name: string) => `“${before}” nay là “${name}”.`,
     warnings: {
@@ -108,6 +116,7 @@ export const concernMessages = defineMessages({
       "corrected-name": "with a corrected name",
       "reworded-line": "with a reworded line",
       "edited-merit": "with an edited merit",
+      "omitted-alliance": "printed without the alliance",
       "dropped-rewording": "not printed as reworded",
       objection: "objected to",
       office: "with an office’s concern",
@@ -156,6 +165,13 @@ export const concernMessages = defineMessages({
     editedMerit: (before, merit) =>
       `The dossier gives ${before}. The desk edited it, and the decision prints ${merit}.`,
     standardMerit: "the award’s standard sentence",
+    omittedAlliance: (line, alliance) =>
+      `The decision prints “${line}” without “${alliance}”, as it does for an outsider.`,
+    restoreAlliance: {
+      person:
+        "If this person works at the alliance, the desk can choose “Reword the post or unit” before the signature, and type the alliance’s name after the post held there.",
+      team: "If this team belongs to the alliance, only a correction of the issued decision can add the alliance’s name.",
+    },
     droppedRewording:
       "The unit now has another person of this name, so the decision prints the dossier’s post and unit.",
     renamed: (before, name) => `“${before}” is now “${name}”.`,
@@ -229,6 +245,11 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
       return [messages.reworded(concern.before, concern.line)];
     case "edited-merit":
       return [messages.editedMerit(quoteMerit(concern.before, language), quoteMerit(concern.merit, language))];
+    case "omitted-alliance":
+      return [
+        messages.omittedAlliance(concern.line, concern.alliance),
+        messages.restoreAlliance[concern.isPerson ? "person" : "team"],
+      ];
     case "dropped-rewording":
       return [messages.droppedRewording];
     case "new-name":

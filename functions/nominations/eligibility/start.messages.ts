@@ -52,7 +52,7 @@ export const startMessages = defineMessages({
     personHint: "Như sẽ in trên bằng. Ví dụ: Nguyễn Thị Hoa",
     position: "Chức vụ",
     positionHint: (isAlliance: boolean) =>
-      `Không viết tắt. Hệ thống tự thêm tên và địa chỉ đơn vị. Ví dụ: Kế toán trưởng${isAlliance ? ". Với người ngoài Liên minh, ghi thêm nơi công tác và tỉnh, ví dụ: Phó Giám đốc Sở Công Thương tỉnh Gia Lai" : ""}`,
+      `Không viết tắt. Hệ thống tự thêm tên và địa chỉ đơn vị. Ví dụ: Kế toán trưởng${isAlliance ? ". Với người ngoài Liên minh, ghi thêm nơi công tác và tỉnh, ví dụ: Phó Giám đốc Sở Công Thương tỉnh Gia Lai. Người của Liên minh kiêm chức vụ ở nơi khác thì ghi cả tên Liên minh" : ""}`,
     notAPerson: "Đây là tên một tập thể. Ghi họ và tên một người, hoặc chọn đề nghị cho tập thể",
     salutation: "Danh xưng in trên bằng",
     mr: "Ông",
@@ -125,7 +125,7 @@ export const startMessages = defineMessages({
     personHint: "As it should be printed. For example: Nguyễn Thị Hoa",
     position: "Position",
     positionHint: (isAlliance) =>
-      `In Vietnamese, without abbreviations. The unit and its address are added for you. For example: Kế toán trưởng${isAlliance ? ". For somebody outside the alliance, add the employer and province, as in: Phó Giám đốc Sở Công Thương tỉnh Gia Lai" : ""}`,
+      `In Vietnamese, without abbreviations. The unit and its address are added for you. For example: Kế toán trưởng${isAlliance ? ". For somebody outside the alliance, add the employer and province, as in: Phó Giám đốc Sở Công Thương tỉnh Gia Lai. If your own officer holds a second office, name the alliance in the post too" : ""}`,
     notAPerson: "This is the name of a collective. Enter one person’s name, or choose a team above",
     salutation: "Form of address on the certificate",
     mr: "Ông (Mr)",

@@ -23,7 +23,7 @@ export const submitMessages = defineMessages({
       title: "Nếu được khen thưởng, sẽ in như sau",
       hint: "Tên và địa chỉ đơn vị lấy từ danh bạ. Nếu phần đó sai, hãy báo Liên minh sửa.",
       allianceHint:
-        "Với người ngoài Liên minh, hãy ghi nơi công tác và tỉnh sau chức vụ, để tên Liên minh không bị in kèm.",
+        "Với người ngoài Liên minh, hãy ghi nơi công tác và tỉnh sau chức vụ, để tên Liên minh không bị in kèm. Người của Liên minh kiêm chức vụ ở nơi khác thì ghi cả tên Liên minh.",
     },
     text: "Nội dung đề nghị",
     summary: "Nội dung và giấy tờ",
@@ -80,7 +80,7 @@ export const submitMessages = defineMessages({
       title: "If the award is granted, this is printed",
       hint: "The unit’s name and address come from the registry. If they are wrong, ask the alliance to correct them.",
       allianceHint:
-        "For somebody outside the alliance, add the employer and province to the post, so that the alliance’s name is left out.",
+        "For somebody outside the alliance, add the employer and province to the post, so that the alliance’s name is left out. If your own officer holds a second office, name the alliance in the post too.",
     },
     text: "Text of the nomination",
     summary: "Text and documents",

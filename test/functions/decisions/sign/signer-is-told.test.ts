@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { editMerit } from "#functions/decisions/amend/edit-merit.ts";
+import { rewordLine } from "#functions/decisions/amend/reword-line.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
@@ -116,5 +117,57 @@ describe("an edited merit", () => {
     await editMerit(deps, edit({ merit: other }));
     await editMerit(deps, edit({ merit: own }));
     await expectOnNeitherPage(kinds["edited-merit"]);
+  });
+});
+
+describe("a line without the alliance that nominated it", () => {
+  const { kinds, restoreAlliance } = concernMessages.vi;
+  const mark = kinds["omitted-alliance"].toLowerCase();
+  const secondOffice = "Ủy viên Ủy ban MTTQ tỉnh Kon Tum";
+  const draftOf = (nominee: Partial<Nomination["nominee"]>) =>
+    draft({
+      ownerId: "lm-kon-tum",
+      allianceId: "lm-kon-tum",
+      province: "Kon Tum",
+      nominee: { kind: "individual", name: "Lê Văn An", organisationId: "lm-kon-tum", ...nominee },
+    });
+
+  it("is marked with its remedy, and can be signed", async () => {
+    await draftOf({ position: `Phó Chủ tịch, ${secondOffice}` });
+    await expectOnBothPages(`Quyết định in “Lê Văn An, Phó Chủ tịch, ${secondOffice}”, không kèm “Liên minh`);
+    await expectOnBothPages(restoreAlliance.person);
+    expect((await sign()).status).toBe(303);
+  });
+
+  it("gets the alliance back by that remedy", async () => {
+    const edit = await draftOf({ position: `Phó Chủ tịch, ${secondOffice}` });
+    const position = `Phó Chủ tịch Liên minh HTX tỉnh Kon Tum, ${secondOffice}`;
+    await rewordLine(deps, edit({ position }));
+    await expectOnBothPages(`cho Lê Văn An, ${position}, đã có`);
+    await expectOnNeitherPage(mark);
+  });
+
+  it("is marked for a team, which has no post to reword", async () => {
+    await draftOf({ kind: "collective", name: "Văn phòng UBND tỉnh Kon Tum" });
+    await expectOnBothPages(restoreAlliance.team);
+  });
+
+  it("is not marked again if the desk left the alliance out", async () => {
+    const position = "Phó Giám đốc Sở Công Thương";
+    const edit = await draftOf({ position });
+    await rewordLine(deps, edit({ position, omitsAlliance: "yes" }));
+    await expectOnBothPages("Ban Tổ chức cán bộ viết lại");
+    await expectOnNeitherPage(mark);
+  });
+
+  it.each<Partial<Nomination["nominee"]>>([
+    { position: "Chánh Văn phòng" },
+    { position: "Chủ tịch Liên minh HTX Kon Tum" },
+    { kind: "collective", name: "Liên minh HTX tỉnh Kon Tum" },
+    { kind: "collective", name: "HTX Rau sạch Bình Minh" },
+    { position: secondOffice, organisationId: "htx-po-ko" },
+  ])("is not reported of %j", async (nominee) => {
+    await draftOf(nominee);
+    await expectOnNeitherPage(mark);
   });
 });

@@ -63,6 +63,7 @@ const signingKinds = [
   "corrected-name",
   "dropped-rewording",
   "edited-merit",
+  "omitted-alliance",
   "reworded-line",
   "signer-conflict",
   "unprintable",
