@@ -83,7 +83,7 @@ describe("the nomination machine", () => {
   it.each([
     ["three stages", 12, flagRoute.slice(2), [advanced, advanced, advanced]],
     ["five stages and a return", 24, flagRoute, [returned, ...flagRoute.map(() => advanced), advanced]],
-    ["five stages and a timeout", 24, flagRoute, ["silent", ...flagRoute.map(() => advanced)]],
+    ["five stages and a timeout", 18, flagRoute, ["silent", ...flagRoute.map(() => advanced)]],
   ])("takes %s in %i transitions", async (_, transitions, route, acts) => {
     const nomination = await run({ EscalateStage: alwaysReturns({ outcome: "waiting", seconds: 60 }) }, route);
     for (const act of acts) await (act === "silent" ? nomination.clock.advance(5 * day) : nomination.answer(act));
@@ -150,12 +150,7 @@ describe("the nomination machine", () => {
     expect(nomination.visited.filter((state) => !state.endsWith("?"))).toEqual([
       "Set off",
       "Province review",
-      ...Array.from({ length: 3 }, () => [
-        "Stage decided",
-        "Escalate stage",
-        "Stage decided",
-        "Province review",
-      ]).flat(),
+      ...Array.from({ length: 3 }, () => ["Escalate stage", "Stage decided", "Province review"]).flat(),
     ]);
     expect(nomination.tokens.map(({ payload }) => payload["visit"])).toEqual([1, 1, 1, 1]);
     await nomination.answer(advanced);

@@ -177,7 +177,11 @@ describe("a wait for a task token", () => {
 describe("a nomination's stages", () => {
   const stages = waits.filter(({ written }) => written.Arguments?.FunctionName === "${OpenStageArn}");
 
-  it("wait alike, and go on to the same state after an answer and after a timeout", () => {
+  it("escalate at a timeout, so that silence never leads to the next stage", () => {
+    expect(stages.map(({ written }) => written.Catch)).toMatchObject(stages.map(() => [{ Next: "Escalate stage" }]));
+  });
+
+  it("wait alike", () => {
     const bodies = stages.map(({ written }) =>
       JSON.stringify({ ...written, Comment: undefined }).replaceAll(`"Next":"${written.Next}"`, ""),
     );

@@ -155,5 +155,5 @@ it("gives a restarted execution one short timeout, and then the planned time to 
 
   expect(await readRecord(nomination)).toMatchObject({ ending: "decided" });
   expect(await listTimedOut()).toEqual([restarted.name]);
-  expect(await countTransitions(client, restarted.name)).toBe(21);
+  expect(await countTransitions(client, restarted.name)).toBe(17);
 });

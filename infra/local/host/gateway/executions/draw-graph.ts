@@ -4,13 +4,21 @@ import { type Edge, listEdges, waitsForToken } from "./machine-graph.ts";
 
 /*
  * The states form one column, in the definition's order, so that the graph fits a phone. An edge to any state but the
- * next runs in a lane: on the right if it leads down, and on the left if it leads up.
+ * next runs in a lane: on the right if it leads down, and on the left if it leads up. Edges with the same label and
+ * target share a lane.
  */
 const box = { width: 190, height: 32 };
 const rowHeight = 56;
 const laneWidth = 22;
+const left = -1;
+const right = 1;
 
-type Route = Edge & { readonly fromRow: number; readonly toRow: number; readonly lane: number };
+type Span = Edge & { readonly fromRow: number; readonly toRow: number };
+
+/** The edges of one lane, with the rows that they cover. */
+type Bundle = { readonly spans: readonly Span[]; readonly side: number; readonly top: number; readonly bottom: number };
+
+type Route = Span & { readonly side: number; readonly lane: number; readonly isShared: boolean };
 
 /** Draws a machine as SVG. `path` holds the states entered, in order; the last one is marked. */
 export function drawGraph(definition: Definition, path: readonly string[], description: string): Markup {
@@ -19,7 +27,9 @@ export function drawGraph(definition: Definition, path: readonly string[], descr
   const margin = (Math.max(0, ...routes.map(({ lane }) => lane)) + 1) * laneWidth;
 
   const isTaken = ({ from, to }: Edge) => path.some((name, index) => name === from && path[index + 1] === to);
-  const edges = routes.map((route) => drawEdge(route, isTaken(route)));
+  // In a shared lane, the others' dashes would otherwise cover a taken edge.
+  const takenLast = routes.toSorted((a, b) => Number(isTaken(a)) - Number(isTaken(b)));
+  const edges = takenLast.map((route) => drawEdge(route, isTaken(route)));
   const nodes = Object.entries(definition.States).map(([name, state], row) => drawState(name, state, row, path));
 
   const height = (names.length - 1) * rowHeight + box.height + 4;
@@ -40,44 +50,64 @@ function classifyState(name: string, path: readonly string[]): "current" | "take
 
 /** Shorter edges get the inner lanes, which keeps crossings few. Lane 0 is the column itself. */
 function assignLanes(edges: readonly Edge[], names: readonly string[]): readonly Route[] {
-  const routes: Route[] = [];
   const spans = edges.map((edge) => ({ ...edge, fromRow: names.indexOf(edge.from), toRow: names.indexOf(edge.to) }));
-  type Span = (typeof spans)[number];
-  const top = ({ fromRow, toRow }: Span) => Math.min(fromRow, toRow);
-  const bottom = ({ fromRow, toRow }: Span) => Math.max(fromRow, toRow);
+  const bundles = bundleSpans(spans).toSorted((a, b) => a.bottom - a.top - (b.bottom - b.top));
 
-  for (const span of spans.toSorted((a, b) => bottom(a) - top(a) - (bottom(b) - top(b)))) {
-    const beside = routes.filter(
-      (other) => leadsDown(other) === leadsDown(span) && top(other) < bottom(span) && top(span) < bottom(other),
+  const placed: (Bundle & { readonly lane: number })[] = [];
+  for (const bundle of bundles) {
+    const beside = placed.filter(
+      (other) => other.side === bundle.side && other.top < bundle.bottom && bundle.top < other.bottom,
     );
-    const lane = span.toRow === span.fromRow + 1 ? 0 : Math.max(0, ...beside.map((other) => other.lane)) + 1;
-    routes.push({ ...span, lane });
+    const lane = bundle.spans.every(leadsToNextRow) ? 0 : Math.max(0, ...beside.map((other) => other.lane)) + 1;
+    placed.push({ ...bundle, lane });
   }
-  return routes;
+
+  return placed.flatMap(({ spans: members, side, lane }) =>
+    members.map((span) => ({ ...span, side, lane, isShared: members.length > 1 })),
+  );
 }
 
-const leadsDown = ({ fromRow, toRow }: Pick<Route, "fromRow" | "toRow">): boolean => toRow > fromRow;
+/** A shared lane is on the left, because on the right its arrows would strike through the other lanes' labels. */
+function bundleSpans(spans: readonly Span[]): Bundle[] {
+  const alike = Map.groupBy(spans, ({ label, to }) => `${label} ${to}`);
+  return [...alike.values()].flatMap((group) => {
+    const labelledInLanes = group.filter((span) => span.label !== "" && !leadsToNextRow(span));
+    if (labelledInLanes.length > 1) return toBundle(group, left);
+    return group.map((span) => toBundle([span], leadsDown(span) ? right : left));
+  });
+}
 
+function toBundle(spans: readonly Span[], side: number): Bundle {
+  const rows = spans.flatMap(({ fromRow, toRow }) => [fromRow, toRow]);
+  return { spans, side, top: Math.min(...rows), bottom: Math.max(...rows) };
+}
+
+const leadsDown = ({ fromRow, toRow }: Span): boolean => toRow > fromRow;
+
+const leadsToNextRow = ({ fromRow, toRow }: Span): boolean => toRow === fromRow + 1;
+
+/** Each line starts at its tip, so that the dashes of a shared lane coincide instead of filling each other's gaps. */
 function drawEdge(route: Route, isTaken: boolean): Markup {
-  const { fromRow, toRow, lane, label } = route;
-  const draw = (line: string, head: string, labelPlace: string) =>
-    markup`<g class="edge${isTaken && " taken"}"><path class="line" d="${line}"/><path d="${line.replace(/^.*L/u, "M")}${head}z"/><text transform="${labelPlace}"${lane > 0 && markup` text-anchor="middle"`}>${label}</text></g>`;
+  const { fromRow, toRow, side, lane, isShared, label } = route;
+  const draw = (tip: string, line: string, head: string, labelPlace: string) =>
+    markup`<g class="edge${isTaken && " taken"}"><path class="line" d="M${tip}${line}"/><path d="M${tip}${head}z"/><text transform="${labelPlace}"${lane > 0 && markup` text-anchor="middle"`}>${label}</text></g>`;
 
   if (lane === 0) {
     const [x, y] = [box.width / 2, toRow * rowHeight];
-    return draw(`M${x} ${y - rowHeight + box.height}L${x} ${y - 2}`, "l-4 -7h8", `translate(${x + 8} ${y - 9})`);
+    return draw(`${x} ${y - 2}`, `V${y - rowHeight + box.height}`, "l-4 -7h8", `translate(${x + 8} ${y - 9})`);
   }
 
-  const side = leadsDown(route) ? 1 : -1;
-  const edgeX = leadsDown(route) ? box.width : 0;
+  const edgeX = side === right ? box.width : 0;
   const laneX = edgeX + side * lane * laneWidth;
   // Each lane meets a box at its own height, so that edges do not merge.
-  const inset = side * (16 - 8 * Math.min(lane, 3));
+  const inset = (leadsDown(route) ? 1 : -1) * (16 - 8 * Math.min(lane, 3));
   const fromY = fromRow * rowHeight + box.height / 2 + inset;
   const toY = toRow * rowHeight + box.height / 2 - inset;
+  const labelY = isShared ? fromY + (Math.sign(toY - fromY) * rowHeight) / 2 : (fromY + toY) / 2;
   return draw(
-    `M${edgeX} ${fromY}H${laneX}V${toY}L${edgeX + side * 2} ${toY}`,
+    `${edgeX + side * 2} ${toY}`,
+    `H${laneX}V${fromY}H${edgeX}`,
     `l${side * 7} -4v8`,
-    `translate(${laneX + side * 5} ${(fromY + toY) / 2}) rotate(${side * 90})`,
+    `translate(${laneX + side * 5} ${labelY}) rotate(${side * 90})`,
   );
 }

@@ -66,7 +66,7 @@ function renderHistoryStep({ visit, choices }: HistoryStep, holder: string, lang
   return markup`<li><details><summary>${name} <small>${formatTime(visit.enteredAt, language)}</small></summary>${renderEvents(visit)}${choices.map((choice) => markup`<p><b>${choice.state}</b></p>${renderEvents(choice)}`)}</details></li>`;
 }
 
-/** A nomination passes seven Choices at every timeout, so each goes into the row of the state before it. */
+/** A nomination passes seven Choices on its way, so each goes into the row of the state before it. */
 function foldChoices({ definition, visits }: ExecutionDetails) {
   const steps: HistoryStep[] = [];
   for (const visit of visits) {
