@@ -399,7 +399,7 @@ describe.each(samples)(
         new Set([...Object.keys(folder.facts().sessions), ...blocSessionIds]),
       );
       const waiting = after.filter(({ queuePK }) => String(queuePK).startsWith("QUEUE#co-thi-dua-2022#cluster-vote"));
-      expect(waiting).toHaveLength((Object.values(folder.facts().sessions)[0]?.["nominees"] as unknown[]).length);
+      expect(waiting).toHaveLength((Object.values(folder.facts().sessions)[0]!["nominees"] as unknown[]).length);
       for (const { queuePK, holderPK, clusterId } of waiting) {
         expect(queuePK).toBe(`QUEUE#co-thi-dua-2022#cluster-vote#${String(clusterId)}`);
         expect(holderPK).toMatch(/#VOTES$/u);

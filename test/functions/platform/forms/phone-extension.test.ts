@@ -3,7 +3,7 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 
 const readError = (phone: string, language: "en" | "vi" = "en") =>
-  defineForm(language, { phone: field.phone({ label: "Phone" }) }).parse(new URLSearchParams({ phone })).errors?.[0]
+  defineForm(language, { phone: field.phone({ label: "Phone" }) }).parse(new URLSearchParams({ phone })).errors[0]
     ?.message;
 
 it.each([
