@@ -92,6 +92,7 @@ export class SuyTonStack extends Stack {
     restrictKeysToGrantees(keys, functions);
 
     const machines = new Machines(this, "Machines", { functions });
+    // Another id would replace the queues, which may still hold events.
     const triggers = new EventTriggers(this, "Happenings", {
       configurationSet: isTrial ? this.stackName : undefined,
       bucketName: buckets.dossiers.bucketName,
