@@ -13,7 +13,8 @@ export const formatSteps = (played: readonly PlayedStep[]): string[] =>
 export const formatFailure = ({ invariant, detail, episode }: Found): string =>
   `FAILED${episode === undefined ? "" : ` in episode ${episode}`}, “${invariant}”: ${detail}`;
 
-export function formatReach({ post, get, work, disturbances, waysBack, reusedPapers, refused }: RunResult): string[] {
+export function formatReach(result: RunResult): string[] {
+  const { post, get, work, disturbances, waysBack, reusedPapers, refused, passedMailboxes } = result;
   const count = (name: string, { reached, missed }: Reach) =>
     `${name}: ${reached.length} of ${reached.length + missed.length} reached`;
   const why = (key: string) => (refused[key] ? `answered only ${refused[key].join(", ")}` : "never sent");
@@ -27,6 +28,7 @@ export function formatReach({ post, get, work, disturbances, waysBack, reusedPap
     `  missed ${work.missed.join(", ") || "none"}`,
     count("Disturbances that changed a record", disturbances),
     `  missed ${disturbances.missed.join(", ") || "none"}`,
+    `Mailboxes left to a successor: ${passedMailboxes}`,
     count("Ways back", waysBack),
     `  reached ${waysBack.reached.join(", ") || "none"}`,
     count("Reused papers", reusedPapers),

@@ -5,7 +5,7 @@ import type { Step } from "./moves/step.ts";
 import { disturbanceNames } from "./plan/disturbances/aim.ts";
 import { planEpisode } from "./plan/episode.ts";
 import { planFinish } from "./plan/finish.ts";
-import { findPerson } from "./world/directory.ts";
+import { findPerson, listMailboxLeavers } from "./world/directory.ts";
 import { type Failure, type Setting, startWorld, type World } from "./world/world.ts";
 
 export type PlayedStep = {
@@ -122,6 +122,7 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
     played,
     failures: [...found.values()],
     isOutOfTime,
+    passedMailboxes: listMailboxLeavers(world).length,
     ...world.coverage.summarise(disturbanceNames),
   };
 }

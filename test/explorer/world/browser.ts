@@ -1,6 +1,7 @@
 import { createCookieJar } from "#infra/local/host/gateway/cookie-jar.ts";
 import type { Host } from "#infra/local/host/host.ts";
 import type { Person } from "#schemas/registry/registry.ts";
+import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { type Page, parsePage } from "../forms/page.ts";
 import { isBucketUrl, isLeftOut } from "./routes.ts";
 
@@ -77,6 +78,8 @@ export function createBrowsers(host: Host, finishScans: () => Promise<void>) {
     anonymous: () => create(),
     /** Returns undefined if the product does not let the person in. */
     signIn: async (person: Person): Promise<Browser | undefined> => {
+      // The host's shortcut skips the emailed code, which she could not get.
+      if (isVacatedAddress(person.email)) return undefined;
       const key = `${person.id} ${person.email}`;
       const known = signedIn.get(key);
       if (known && host.clock.now() - known.sinceMs < signInEveryMs) return known.browser;

@@ -1,11 +1,18 @@
 import type { Cluster, Organisation, Person } from "#schemas/registry/registry.ts";
 import { isInForce } from "#schemas/values/dates.ts";
+import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import type { World } from "./world.ts";
 
 export type Directory = Pick<World, "records" | "today" | "year">;
 
-export const currentRoles = ({ records, today }: Directory) =>
-  records.all("role").filter((role) => isInForce(role, today()));
+export const listMailboxLeavers = ({ records }: Directory): Person[] =>
+  records.all("person").filter(({ email }) => isVacatedAddress(email));
+
+/** Somebody who left her mailbox to a successor has left, even if her term ends only at midnight. */
+export function currentRoles(world: Directory) {
+  const leaverIds = new Set(listMailboxLeavers(world).map(({ id }) => id));
+  return world.records.all("role").filter((role) => isInForce(role, world.today()) && !leaverIds.has(role.personId));
+}
 
 export const currentOrganisations = ({ records, today }: Directory): Organisation[] =>
   records.all("organisation").filter((organisation) => isInForce(organisation, today()));
