@@ -12,7 +12,7 @@ import { editOrganisation } from "#functions/registry/organisations/edit-organis
 import { correctPerson } from "#functions/registry/people/correct-person.ts";
 import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
 import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
-import { loadViewer } from "#functions/serving/http/authentication.ts";
+import { loadSignIn } from "#functions/serving/http/authentication.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -68,10 +68,11 @@ async function requestCode() {
   };
 }
 
-/** `loadViewer` takes its stores and its clock from the providers. */
+/** `loadSignIn` takes its stores and its clock from the providers. */
 function connectProviders() {
   vi.stubEnv("TABLE_NAME", localConfig.tables.work);
   vi.stubEnv("ACCESS_KEY_ID", localConfig.keys.access);
+  vi.stubEnv("INSTALLATION_ID", "test");
   vi.useFakeTimers({ now: Date.parse(deps.clock.now()), toFake: ["Date"] });
 }
 
@@ -79,9 +80,20 @@ describe("somebody who left her mailbox to a successor", () => {
   it("is signed out", async () => {
     connectProviders();
     const cookie = await deps.webSessions.start(hoa);
-    expect(await loadViewer(cookie)).toBeDefined();
+    expect(await loadSignIn(cookie)).toHaveProperty("recent");
     await passOnLastDay();
-    expect(await loadViewer(cookie)).toBeUndefined();
+    expect(await loadSignIn(cookie)).toEqual({});
+  });
+
+  it("loses a 30-day sign-in", async () => {
+    const today = deps.clock.now();
+    deps.setNow(addSeconds(today, -5 * 86_400));
+    const cookie = await deps.webSessions.start(hoa, [], { isLong: true });
+    deps.setNow(today);
+    connectProviders();
+    expect(await loadSignIn(cookie)).toHaveProperty("old");
+    await passOnLastDay();
+    expect(await loadSignIn(cookie)).toEqual({});
   });
 
   it("cannot use a code that she asked for earlier, while a new one signs in the successor", async () => {
