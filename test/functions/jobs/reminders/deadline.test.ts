@@ -10,6 +10,7 @@ import {
   draftDeadline,
   extendDeadline,
   hasNoReminderLeft,
+  listManualReminders,
   nominationDeadline,
   objectionDeadline,
   signatureDeadline,
@@ -182,6 +183,11 @@ describe("When a deadline moves", () => {
     const extended = extendDeadline(aWaiting({ wait }), { at: morning(25), to: end(31), reason });
     expect(extended.wait).toEqual({ ...kept, extensions: [moved(25, 17, 31, reason)] });
   });
+
+  it("a first move stores nothing but itself", () => {
+    const extended = extendDeadline(aWaiting(), { at: morning(25), to: end(31), reason: "reassigned" });
+    expect(extended.wait).toStrictEqual({ extensions: [moved(25, 17, 31)] });
+  });
 });
 
 describe("Deadlines: the chairman has ten working days from the drafting", () => {
@@ -205,5 +211,9 @@ describe("Deadlines: the chairman has ten working days from the drafting", () =>
   ])("%s", (_case, stored, due, days) => {
     const deadline = signatureDeadline({ openedAt: morning(3), ...stored }, morning(12));
     expect(deadline).toMatchObject({ party: "chairman", due: end(due), reminders: days.map(morning) });
+  });
+
+  it("a new draft has no reminder from the desk", () => {
+    expect(listManualReminders({ openedAt: morning(3) })).toStrictEqual([]);
   });
 });

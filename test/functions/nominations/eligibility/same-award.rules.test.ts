@@ -121,6 +121,7 @@ describe("an award of the unit is the nominee's own", () => {
     ["the unit's, under its former name", unit, title("HTX Đăk Tô"), true],
     ["not its team's title", unit, title("Phòng Kế toán"), false],
     ["its flag, in any wording", unit, flag("Tập thể cán bộ Pô Kô"), true],
+    ["its award from another body", unit, aRow("Cờ chuyên đề", 2022, { nominee: unit.name }), true],
     ["a team's", team, title("Phòng Kế toán"), true],
     ["a team's, after a correction", team, title("Phòng Kế hoạch", { correctedTo: "Phòng Kế toán" }), true],
     ["not another team's title", team, title("Phòng Kỹ thuật"), false],

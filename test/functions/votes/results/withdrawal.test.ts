@@ -63,9 +63,9 @@ describe("Blocs: if a meeting's winner withdraws before the result, the next in 
     ["one without a rank leaves", minuted, [4], [flag, certificate(2), certificate(3), left]],
     [
       "the list is not in the order of rank",
-      [certificate(3), flag, {}, certificate(2)],
-      [2],
-      [was(3, certificate(2)), was(1, left), {}, was(2, flag)],
+      [certificate(3), {}, flag, certificate(2)],
+      [3],
+      [was(3, certificate(2)), {}, was(1, left), was(2, flag)],
     ],
     [
       "another leaves later",
