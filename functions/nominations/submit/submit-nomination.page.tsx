@@ -63,7 +63,6 @@ export function SubmitNominationPage(props: Props) {
   const { nomination, obstacles, doubts, list, changed, declaration } = props;
   const messages = submitMessages[language];
   const title = nomination.dossierVersion > 0 ? messages.titleAgain : messages.title;
-  const { name, namesake } = nomination.nominee;
   const filesUrl = routes.nominationFiles(nomination.id);
 
   const { pending } = props.uploadStatus;
@@ -99,7 +98,7 @@ export function SubmitNominationPage(props: Props) {
       <Obstacles obstacles={obstacles.filter(({ kind }) => kind !== "duplicate")} unitId={nomination.ownerId} />
       <PageHead
         title={title}
-        caption={`${labelNominee({ name, position: namesake })} · ${shortAwardName(nomination.award)[language]}`}
+        caption={`${labelNominee(nomination.nominee)} · ${shortAwardName(nomination.award)[language]}`}
         lead={messages.lead}
       />
       <ReturnReasonsNotice reasons={list.voteReasons} />

@@ -28,9 +28,10 @@ it("lists only what does not stand above, and no absent optional paper", async (
   ]);
 });
 
-it("says the post and the merit once, with the links that change them", async () => {
+it("says the post and the merit once below its heading, with the links that change them", async () => {
   const { text, links } = await (await setUp()).ask("submit");
-  expect(text.match(/Thủ kho|Liên kết 45 hộ/gu)).toEqual(["Thủ kho", "Liên kết 45 hộ"]);
+  const [, body] = text.split("Xem lại trước khi nộp");
+  expect(body!.match(/Thủ kho|Liên kết 45 hộ/gu)).toEqual(["Thủ kho", "Liên kết 45 hộ"]);
   expect(links).toContainEqual({
     text: "Sửa họ tên, chức vụ",
     href: `/nominations/${id}/details?part=awards#nomineeName`,
