@@ -60,6 +60,7 @@ export const officerFixture = () => {
     },
   };
   const files = filesInMemory();
+  const uploadInbox = uploadInboxInMemory();
   const deps = stubDeps({
     clock,
     nominations,
@@ -89,10 +90,11 @@ export const officerFixture = () => {
     stalls: { findMany: () => Promise.resolve([]), listAwaitedApprovals: () => Promise.resolve([]) },
     opinionScans: { listByMember: () => Promise.resolve([]), save: () => Promise.resolve() },
     files,
-    uploadInbox: uploadInboxInMemory(),
+    uploadInbox,
   });
   return Object.assign(deps, outboxState, {
     uploads: files.uploads,
+    addUpload: uploadInbox.add,
     voided,
     setNow: (instant: string) => {
       now = instant;

@@ -41,11 +41,21 @@ it("offers a draft another dossier's letter, and the next nomination, within the
   const draft = { id: anId("n", 3), seasonId: "dot-xuat", award: "MERIT_BCH", nominee: person("Lê An") } as const;
   await deps.nominations.save({ after: aDraft({ ...draft, createdAt: deps.clock.now() }), events: [] });
 
+  const flag = aDraft({ id: anId("n", 4), createdAt: deps.clock.now() });
+  await deps.nominations.save({ after: flag, events: [] });
+  await deps.nominate(5, { seasonId: flag.seasonId, nominee: person("Lê Chi") });
+  await deps.nominate(6, { seasonId: flag.seasonId, nominee: person("Lê Dung"), award: "MEDAL_COOP" });
+
   const stores = { ...deps, ...realStores(deps.clock) };
   const show = (id: string, query = "") =>
     showDossier(stores, aSignedInRequest(signedInAs("hoa"), { params: { id }, query: new URLSearchParams(query) }));
-  const pages = { draft: () => show(draft.id), submitted: () => show(anId("n", 1), "said=submitted") };
+  const pages = {
+    draft: () => show(draft.id),
+    flag: () => show(flag.id),
+    submitted: () => show(anId("n", 1), "said=submitted"),
+  };
   expect((await pages.draft()).body).toContain("dùng lại tờ trình");
+  expect((await pages.flag()).body).toContain("dùng lại tờ trình");
   expect((await pages.submitted()).body).toContain("Đề nghị thêm");
   await expectFewReads(deps, meter, pages);
 });

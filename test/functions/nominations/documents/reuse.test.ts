@@ -35,7 +35,9 @@ async function setUp(draft: Partial<Nomination> = {}) {
   async function findOffer(slot: Slot, by = signedInAs("hoa")) {
     const { forms } = await ask("files", { by });
     const fields = forms.find((form) => form.querySelector(`[name=reuse][value=${slot}]`))?.querySelectorAll("input");
-    return fields && Object.fromEntries(fields.map(({ attributes }) => [attributes["name"], attributes["value"]]));
+    return (
+      fields && Object.fromEntries(fields.map(({ attributes }) => [attributes["name"]!, attributes["value"]!] as const))
+    );
   }
 
   const batch = { formId: anId("f", 900), index: 0, sentAt: earlier };
@@ -80,8 +82,8 @@ describe("reusing a paper", () => {
     const medalLetter = anAcceptedFile(medalId, "submission-letter");
     await submit({ id: medalId, award: "MEDAL_COOP" }, [medalLetter], "2022-10-02T02:00:00.000Z");
     await submit({ id: olderId }, [anAcceptedFile(olderId, "minutes")], "2022-09-20T02:00:00.000Z");
-    expect((await findOffer("submission-letter")).lender).toBe(medalId);
-    expect((await findOffer("minutes")).lender).toBe(lenderId);
+    expect((await findOffer("submission-letter"))?.["lender"]).toBe(medalId);
+    expect((await findOffer("minutes"))?.["lender"]).toBe(lenderId);
   });
 
   it("copies once on a double press, and answers both alike", async () => {
@@ -122,8 +124,8 @@ describe("reusing a paper", () => {
 const addFiles = ({ fill }: Fixture, count: number) =>
   fill(id, ...Array.from({ length: count }, (_, index): Slot => (index % 2 ? "minutes" : "achievement-report")));
 
-const upload = ({ uploadInbox }: Fixture, slot: Slot) =>
-  uploadInbox.add(buildUploadKey({ nominationId: id, slot, formId: anId("f", 901) }), "moi.pdf");
+const upload = ({ addUpload }: Fixture, slot: Slot) =>
+  addUpload(buildUploadKey({ nominationId: id, slot, formId: anId("f", 901) }), "moi.pdf");
 
 const confirmed = { by: "A Khai", email: "khai@htx.example", at: earlier };
 

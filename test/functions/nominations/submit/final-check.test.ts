@@ -44,11 +44,11 @@ it("keeps a typed report", async () => {
 });
 
 it("keeps an optional paper that was sent, refused or is being checked", async () => {
-  const { listRows, fill, nominations, uploadInbox } = await setUp();
+  const { listRows, fill, nominations, addUpload } = await setUp();
   const before = await fill(id, "score-sheet");
   const refused = { ...anAcceptedFile(id, "tax-confirmation"), state: "refused", reason: "empty", details: [] };
   await nominations.save({ before, after: before, events: [], files: [refused] });
-  uploadInbox.add(buildUploadKey({ nominationId: id, slot: "evidence", formId: anId("f", 901) }), "anh.jpg");
+  addUpload(buildUploadKey({ nominationId: id, slot: "evidence", formId: anId("f", 901) }), "anh.jpg");
   expect((await listRows()).slice(5).join()).toMatch(/^Bảng chấm điểm,Xác nhận hoàn thành.*,Tài liệu minh chứng$/u);
 });
 
