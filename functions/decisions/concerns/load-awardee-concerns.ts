@@ -66,7 +66,7 @@ export async function loadAwardeeConcerns(
     if (printed.droppedRewording) concerns.push({ kind: "dropped-rewording" });
     if (conflictingIds.has(nominationId)) concerns.push(signerConflict);
     if (findUnprintableTexts(lines[index]?.line).length > 0) concerns.push({ kind: "unprintable" });
-    return { awardee, concerns: sortConcerns(concerns), isOwnCase: ownCaseIds.includes(nominationId) };
+    return { awardee: printed, concerns: sortConcerns(concerns), isOwnCase: ownCaseIds.includes(nominationId) };
   });
 }
 

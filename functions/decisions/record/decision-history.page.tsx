@@ -5,6 +5,7 @@ import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { yearOf, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isRestoredAmendment } from "../archive/legal-status.rules.ts";
 import { formatCancellationReason } from "../document/decision-names.rules.ts";
 import { describeFinding } from "../external/findings.messages.ts";
@@ -70,7 +71,7 @@ function listDraftEvents(decision: Decision, language: Language): TimelineItem[]
 function listRewordings({ awardees, openedAt }: Decision, language: Language): TimelineItem[] {
   const title = decisionDetailMessages[language].events.reworded;
   return awardees
-    .flatMap(({ nominee, reworded }) => (reworded ? { at: reworded.at, title, detail: nominee.name } : []))
+    .flatMap((awardee) => (awardee.reworded ? { at: awardee.reworded.at, title, detail: printedName(awardee) } : []))
     .filter(({ at }) => at >= openedAt)
     .toSorted((a, b) => a.at.localeCompare(b.at));
 }

@@ -83,8 +83,8 @@ export const concernMessages = defineMessages({
     omittedAlliance: (line: string, alliance: string) =>
       `Quyết định in “${line}”, không kèm “${alliance}”, như với người hoặc tập thể ngoài Liên minh.`,
     restoreAlliance: {
-      person:
-        "Nếu đây là người của Liên minh, trước khi ký, Ban Tổ chức cán bộ chọn “Sửa chức vụ, đơn vị” và ghi tên Liên minh ngay sau chức vụ ở Liên minh.",
+      person: (alliance: string) =>
+        `Nếu đây là người của Liên minh, trước khi ký, Ban Tổ chức cán bộ chọn “Sửa chức vụ, đơn vị” và ghi đầy đủ “${alliance}” ngay sau chức vụ ở Liên minh.`,
       team: "Nếu đây là tập thể của Liên minh, chỉ thêm được tên Liên minh bằng quyết định đính chính, sau khi ban hành.",
     },
     droppedRewording: "Đơn vị nay có người cùng họ tên, nên quyết định in chức vụ và đơn vị theo hồ sơ.",
@@ -168,8 +168,8 @@ export const concernMessages = defineMessages({
     omittedAlliance: (line, alliance) =>
       `The decision prints “${line}” without “${alliance}”, as it does for an outsider.`,
     restoreAlliance: {
-      person:
-        "If this person works at the alliance, the desk can choose “Reword the post or unit” before the signature, and type the alliance’s name after the post held there.",
+      person: (alliance) =>
+        `If this person works at the alliance, the desk can choose “Reword the post or unit” before the signature, and type “${alliance}” in full after the post held there.`,
       team: "If this team belongs to the alliance, only a correction of the issued decision can add the alliance’s name.",
     },
     droppedRewording:
@@ -248,7 +248,7 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
     case "omitted-alliance":
       return [
         messages.omittedAlliance(concern.line, concern.alliance),
-        messages.restoreAlliance[concern.isPerson ? "person" : "team"],
+        concern.isPerson ? messages.restoreAlliance.person(concern.alliance) : messages.restoreAlliance.team,
       ];
     case "dropped-rewording":
       return [messages.droppedRewording];

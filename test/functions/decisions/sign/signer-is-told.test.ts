@@ -135,7 +135,7 @@ describe("a line without the alliance that nominated it", () => {
   it("is marked with its remedy, and can be signed", async () => {
     await draftOf({ position: `Phó Chủ tịch, ${secondOffice}` });
     await expectOnBothPages(`Quyết định in “Lê Văn An, Phó Chủ tịch, ${secondOffice}”, không kèm “Liên minh`);
-    await expectOnBothPages(restoreAlliance.person);
+    await expectOnBothPages("ghi đầy đủ “Liên minh HTX tỉnh Kon Tum” ngay sau chức vụ");
     expect((await sign()).status).toBe(303);
   });
 
@@ -145,6 +145,14 @@ describe("a line without the alliance that nominated it", () => {
     await rewordLine(deps, edit({ position }));
     await expectOnBothPages(`cho Lê Văn An, ${position}, đã có`);
     await expectOnNeitherPage(mark);
+  });
+
+  it("is listed under the printed name and post, not the typed ones", async () => {
+    const edit = await draftOf({ name: "lê văn an", position: `Phó Chủ tịch, ${secondOffice}` });
+    const position = `Phó Chủ tịch Liên minh HTX tỉnh Kon Tum, ${secondOffice}`;
+    await rewordLine(deps, edit({ position }));
+    await expectOnBothPages(`Lê Văn An (${position})`);
+    expect((await openDeskPage()).text).not.toContain("lê văn an");
   });
 
   it("is marked for a team, which has no post to reword", async () => {
