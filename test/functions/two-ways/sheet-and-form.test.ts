@@ -145,6 +145,14 @@ it("gives a seat by sheet as by form", () =>
     second: bySheet,
     meantDifferences: [
       {
+        reason: "Only the form passes on a mailbox, so the sheet's refusal points to it",
+        applies: async (_, { refusal }) => {
+          const person = await deps.registry.findPersonByEmail(mai.email);
+          return refusal?.includes("Võ Văn Tín") === true && !person?.formerly;
+        },
+        expected: () => ({ refusal: expect.stringMatching(/là của Võ Văn Tín.*được ghi ở trang đơn vị/u) as string }),
+      },
+      {
         reason: "A list may be older than the registry, so only the form undoes the end of a term",
         applies: async ({ input }) => {
           const terms = await listOwnTerms(input);
