@@ -1,4 +1,5 @@
 import { Email, Line, LocalDate } from "#schemas/primitives.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 
 /** How typed text was read. `readings` are unambiguous spellings of what the user may have meant. */
 export type Reading =
@@ -77,6 +78,8 @@ export function readEmail(text: string): Reading {
   const [value] = valid;
   // In `nguyen hoa@htx.vn` the first word may belong to the address.
   if (value === undefined || valid.length > 1 || addresses.some((word) => word !== value)) return suggest(valid);
+  // It would find somebody who has been erased or has left, and no email reaches it.
+  if (isPlaceholderAddress(value)) return invalid;
   const corrected = value
     .replace(/\.(?:con|cmo|comm|vom)$/u, ".com")
     .replace(/@(?:(?:gmial|gamil|gmai|gmal|gmaill|gnail)\.com|gmail\.co)$/u, "@gmail.com");

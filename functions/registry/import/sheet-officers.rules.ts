@@ -3,6 +3,7 @@ import { Person, type Organisation, type PersonRole } from "#schemas/registry/re
 import { isDamagedName } from "#schemas/values/damaged-text.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { holdsOnlyName } from "#schemas/values/person-name.ts";
+import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { findOfficerPhone } from "./office-list.rules.ts";
 import { findSkipReason, isOrWasNamed } from "./outdated-holder.rules.ts";
 import { type ReportError, type SheetRow, splitCellList } from "./read-sheet.rules.ts";
@@ -48,7 +49,7 @@ export function validateOfficers(row: SheetRow, options: OfficerCheckOptions): O
 
   for (const [index, name] of names.entries()) {
     const { data: email } = Person.shape.email.safeParse(emails[index]);
-    if (email === undefined) report("emails", "email");
+    if (email === undefined || isPlaceholderAddress(email)) report("emails", "email");
     else addOfficer(changes, { row, nameColumn, name, email }, options);
   }
   return changes;

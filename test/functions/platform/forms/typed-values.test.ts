@@ -50,7 +50,7 @@ describe.each([
       "hoa@htx.vn. Thanks": ["hoa@htx.vn"],
       "nguyen hoa@htx.vn": ["hoa@htx.vn"],
     },
-    invalid: ["hoa", "hoà@htx.vn", "hoa@htx", "@htx.vn"],
+    invalid: ["hoa", "hoà@htx.vn", "hoa@htx", "@htx.vn", "hoa@vacated.invalid", "Hoa@Erased.invalid"],
   },
   {
     kind: "a phone number",

@@ -47,3 +47,9 @@ it("refuses a sheet whose new address somebody has got since the upload", async 
   expect((await lists.review("desk", path, "Rà soát")).status).toBe(409);
   expect(await countHolders()).toBe(1);
 });
+
+it("refuses the reserved address of somebody who left her mailbox", async () => {
+  const unit = { kind: "Hợp tác xã", name: "HTX Nam Yang", province: "Gia Lai", place: "xã A" };
+  const { page } = await lists.upload("desk", [{ ...unit, officers: "Y Hoa", emails: "hoa@vacated.invalid" }]);
+  expect(page).toContain("Ghi địa chỉ thư đúng dạng");
+});
