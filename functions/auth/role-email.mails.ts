@@ -13,6 +13,7 @@ export const messages = {
   by: "Người đề nghị",
   until: "Hạn trả lời",
   since: "Từ ngày",
+  openSite: "Vào Suy Tôn",
   proposed: {
     subject: (until: string, role: string) => `Cần ý kiến, hạn ${until}: thay người giữ vai trò ${role}`,
     proposedIntro: (by: string) =>

@@ -1,4 +1,4 @@
-import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
+import { buildRoleMail, messages as roleMessages } from "#functions/auth/role-email.mails.ts";
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import { type Mail, newRoleMailPrefix } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person, RoleName } from "#schemas/registry/registry.ts";
@@ -12,7 +12,6 @@ const messages = {
   organisation: "Đơn vị",
   since: "Từ ngày",
   ifUnexpected: "Nếu đây là nhầm lẫn, xin gọi số điện thoại ở cuối thư.",
-  button: "Vào Suy Tôn",
   assigned: {
     subject: (roles: string) => `Ông/bà nhận vai trò ${roles}`,
     intro: (day: string) =>
@@ -72,7 +71,7 @@ export function rolesAssignedMail({
       ],
     },
     { kind: "paragraph", text: messages.assigned.next[mainRole ?? "other"] },
-    { kind: "button", label: messages.button, url: publicUrl },
+    { kind: "button", label: roleMessages.openSite, url: publicUrl },
     { kind: "paragraph", text: messages.ifUnexpected },
   ]);
 }

@@ -87,10 +87,11 @@ type HandOverMailInput = {
   readonly next: Person;
   readonly day: string;
   readonly occasion: string;
+  readonly publicUrl: string;
 };
 
 /** Builds the two hand-over emails, to the outgoing holder and to the successor. */
-export function handOverMails({ seat, organisation, from, next, day, occasion }: HandOverMailInput): Mail[] {
+export function handOverMails({ seat, organisation, from, next, day, occasion, publicUrl }: HandOverMailInput): Mail[] {
   const facts: MailBlock = {
     kind: "facts",
     rows: [...seatRows(seat, organisation), { label: messages.since, value: formatLongDate(day, "vi") }],
@@ -99,15 +100,18 @@ export function handOverMails({ seat, organisation, from, next, day, occasion }:
     to: Person,
     { subject, ifUnexpected }: typeof messages.outgoing | typeof messages.incoming,
     introText: string,
+    ...buttons: MailBlock[]
   ) =>
     buildRoleMail("seat-changed", `seat-changed-${occasion}`, to, subject(roleName(seat)), [
       paragraph(introText),
       facts,
+      ...buttons,
       paragraph(ifUnexpected),
     ]);
+  const siteButton: MailBlock = { kind: "button", label: messages.openSite, url: publicUrl };
   return [
     buildMail(from, messages.outgoing, messages.outgoing.intro(formatShortDate(day), `${next.name} (${next.email})`)),
-    buildMail(next, messages.incoming, messages.incoming.intro(formatShortDate(day), from.name)),
+    buildMail(next, messages.incoming, messages.incoming.intro(formatShortDate(day), from.name), siteButton),
   ];
 }
 

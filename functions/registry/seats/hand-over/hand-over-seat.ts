@@ -44,7 +44,7 @@ type HandOverInput = {
  * seat was already handed over.
  */
 export async function handOverSeat(
-  deps: Pick<Deps, "clock" | "registry">,
+  deps: Pick<Deps, "clock" | "publicUrl" | "registry">,
   { holding, next, signsAs, givenBy, occasion, ...audit }: HandOverInput,
 ): Promise<void> {
   const today = toLocalDate(deps.clock.now());
@@ -62,13 +62,13 @@ export async function handOverSeat(
 }
 
 async function buildHandOverMails(
-  { registry, clock }: Pick<Deps, "clock" | "registry">,
+  { registry, clock, publicUrl }: Pick<Deps, "clock" | "publicUrl" | "registry">,
   handOver: Omit<CompletedHandOver, "by">,
 ): Promise<Mail[]> {
   const { organisationId } = handOver.seat;
   const organisation = await registry.findOrganisation(organisationId);
   const day = toLocalDate(clock.now());
-  return handOverMails({ ...handOver, organisation: organisation?.name ?? organisationId, day });
+  return handOverMails({ ...handOver, organisation: organisation?.name ?? organisationId, day, publicUrl });
 }
 
 export const seatChangeLogFacts = (

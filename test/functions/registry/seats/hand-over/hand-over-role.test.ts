@@ -43,6 +43,12 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 describe("handing a role over", () => {
+  it("gives the successor, and not the leaver, a button to the site", async () => {
+    await handOver(mai);
+    expect(mailsTo(mai.email)[0]?.text).toContain(`Vào Suy Tôn:\n${deps.publicUrl}`);
+    expect(mailsTo("lan@kontum.example").at(-1)?.text).not.toContain("Vào Suy Tôn");
+  });
+
   it("moves the role today, voids the old link immediately and emails the successor", async () => {
     const [old = ""] = deps.tokens("lan");
     const reply = await handOver(mai);
