@@ -20,14 +20,14 @@ export type DraftProgress = "complete" | "head" | "incomplete";
 
 const progressTexts: Readonly<Record<DraftProgress | "no-writer", string>> = {
   complete: "Hồ sơ dưới đây đã đủ nhưng chưa được nộp.",
-  head: "Hồ sơ dưới đây chưa nộp được, vì người đứng đầu đơn vị chưa xác nhận báo cáo thành tích. Ông/bà có thể gọi điện nhắc, gửi cho người đang phụ trách đơn vị xác nhận, hoặc in ra, xin chữ ký rồi tải lên.",
+  head: "Hồ sơ dưới đây chưa nộp được, vì người đứng đầu đơn vị chưa xác nhận giấy tờ do hệ thống soạn. Ông/bà có thể gọi điện nhắc, gửi cho người đang phụ trách đơn vị xác nhận, hoặc in ra, xin chữ ký rồi tải lên.",
   "no-writer": "Hồ sơ dưới đây chưa được nộp, và người lập không còn giữ vai trò. Xin mở hồ sơ, nhận làm tiếp rồi nộp.",
   incomplete: "Hồ sơ dưới đây còn việc phải làm và chưa được nộp.",
 };
 
 const progressSummaries: typeof progressTexts = {
   complete: "Hồ sơ đã đủ.",
-  head: "Người đứng đầu chưa xác nhận báo cáo.",
+  head: "Người đứng đầu chưa xác nhận giấy tờ.",
   "no-writer": "Không còn người lập; xin nhận làm tiếp.",
   incomplete: "Hồ sơ chưa xong.",
 };
@@ -131,10 +131,10 @@ export const headReminderMail = (context: NominationMailContext, occasion: strin
     context,
     "report-asked",
     occasion,
-    `Nhắc: xin xác nhận báo cáo thành tích, hạn ${formatDay(due)}: ${context.nomination.nominee.name}`,
+    `Nhắc: xin xác nhận giấy tờ, hạn ${formatDay(due)}: ${context.nomination.nominee.name}`,
     [
       paragraph(
-        `Báo cáo thành tích và tờ trình dưới đây vẫn chờ ông/bà xác nhận. Hồ sơ phải được nộp chậm nhất ngày ${formatDay(due)}, và chỉ nộp được sau khi ông/bà xác nhận.`,
+        `Giấy tờ của hồ sơ dưới đây vẫn chờ ông/bà xác nhận. Hồ sơ phải được nộp chậm nhất ngày ${formatDay(due)}, và chỉ nộp được sau khi ông/bà xác nhận.`,
       ),
       nominationFactsBlock(context),
       {

@@ -17,7 +17,7 @@ export const describeMessages = defineMessages({
     },
     step: (number: number, of: number) => `Phần ${number} trong ${of}`,
     leads: {
-      text: "Trả lời ngắn, bằng lời của mình. Từ những câu này, hệ thống tự soạn báo cáo thành tích và tờ trình.",
+      text: "Trả lời ngắn, bằng lời của mình. Từ những câu này, hệ thống tự soạn báo cáo thành tích và tờ trình, nếu hồ sơ chưa có.",
       figures: "Lấy từ báo cáo tài chính hoặc sổ sách. Chưa có số nào thì để trống, lần sau điền tiếp.",
       awards: "Xem lại cho đúng, rồi đi tiếp. Phần này thường đã có sẵn.",
     },
@@ -66,7 +66,7 @@ export const describeMessages = defineMessages({
     },
     step: (number: number, of: number) => `Part ${number} of ${of}`,
     leads: {
-      text: "Answer briefly, in your own words. The achievement report and the submission letter are generated from these answers.",
+      text: "Answer briefly, in your own words. The achievement report and the submission letter are generated from these answers, if the dossier lacks them.",
       figures: "Take these from your accounts. Leave blank what you do not have yet, and fill it in later.",
       awards: "Check this and continue. Most of it is usually filled in already.",
     },

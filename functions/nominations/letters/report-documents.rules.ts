@@ -22,16 +22,18 @@ import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { buildAchievementReport, outlineFor } from "./achievement-report.rules.ts";
 import { buildSubmissionLetter, type SubmissionDocumentInput } from "./submission-letter.rules.ts";
 
+const hasUpload = (files: readonly DossierFile[], slot: GeneratedSlot): boolean =>
+  files.some((file) => file.slot === slot && file.state === "accepted" && !file.removed && !file.confirmed);
+
 /** Checks whether the unit uploaded its own achievement report, which replaces the questionnaire. */
 export const hasOwnReport = (files: readonly DossierFile[]): boolean =>
-  hasWholeScan(files) ||
-  files.some(
-    (file) => file.slot === "achievement-report" && file.state === "accepted" && !file.removed && !file.confirmed,
-  );
+  hasWholeScan(files) || hasUpload(files, "achievement-report");
 
 /** Returns the documents that the head of the unit reads and confirms. */
-export const listDocumentsToConfirm = (files: readonly DossierFile[]): readonly GeneratedSlot[] =>
-  hasOwnReport(files) ? ["submission-letter"] : generatedSlots;
+export function listDocumentsToConfirm(files: readonly DossierFile[]): readonly GeneratedSlot[] {
+  if (hasOwnReport(files)) return ["submission-letter"];
+  return hasUpload(files, "submission-letter") ? ["achievement-report"] : generatedSlots;
+}
 
 /** Returns where an officer continues who wants the report or the letter generated. */
 export function generationPath(nomination: Nomination, files: readonly DossierFile[]): string {

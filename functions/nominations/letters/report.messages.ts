@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import type { GeneratedSlot } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { pendingHeadName } from "../dossier/checklist.rules.ts";
@@ -7,6 +8,8 @@ import { pendingHeadName } from "../dossier/checklist.rules.ts";
 export const reportMessages = defineMessages({
   vi: {
     title: "Báo cáo và tờ trình",
+    names: { "achievement-report": "báo cáo thành tích", "submission-letter": "tờ trình" },
+    and: "và",
     ready: "Hệ thống đã soạn xong từ những gì ông/bà trả lời. Còn một việc: người đứng đầu đơn vị xác nhận nội dung.",
     reopenedTitle: "Cần xác nhận lại",
     reopened: "Nội dung đã sửa sau khi được xác nhận, nên giấy tờ do hệ thống soạn đã được bỏ ra khỏi hồ sơ.",
@@ -57,8 +60,8 @@ export const reportMessages = defineMessages({
     waits: (name: string) => `Đang chờ ${name} xác nhận`,
     link: {
       title: "Xin đọc và xác nhận",
-      lead: (by: string, unit: string, isLetterOnly: boolean) =>
-        `${by} đã soạn ${isLetterOnly ? "" : "báo cáo thành tích và "}tờ trình của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Xác nhận của ông/bà được ghi nhận qua liên kết.`,
+      lead: (by: string, unit: string, documents: string) =>
+        `${by} đã soạn ${documents} của ${unit}. Ông/bà là người đứng đầu: nếu nội dung đúng, xin xác nhận ở cuối trang. Xác nhận của ông/bà được ghi nhận qua liên kết.`,
       sendBack: {
         title: "Có chỗ chưa đúng? Trả lại để sửa",
         consequence: (by: string) => `${by} nhận thư có lý do. Đường dẫn này luôn mở bản mới nhất.`,
@@ -83,7 +86,9 @@ export const reportMessages = defineMessages({
   },
   en: {
     title: "Report and letter",
-    ready: "They are generated from your answers. One step is left: the head of the unit confirms them.",
+    names: { "achievement-report": "the achievement report", "submission-letter": "the submission letter" },
+    and: "and",
+    ready: "The text is generated from your answers. One step is left: the head of the unit confirms it.",
     reopenedTitle: "To be confirmed again",
     reopened:
       "The text was changed after it had been confirmed, so the generated documents were removed from the dossier.",
@@ -135,8 +140,8 @@ export const reportMessages = defineMessages({
     waits: (name: string) => `Waiting for ${name} to confirm`,
     link: {
       title: "Please read and confirm",
-      lead: (by, unit, isLetterOnly) =>
-        `${by} has prepared ${isLetterOnly ? "" : "the achievement report and "}the submission letter of ${unit}. As its head, please confirm at the end of the page if the text is correct. Your confirmation is recorded through this link.`,
+      lead: (by, unit, documents) =>
+        `${by} has prepared ${documents} of ${unit}. As its head, please confirm at the end of the page if the text is correct. Your confirmation is recorded through this link.`,
       sendBack: {
         title: "Something is wrong? Send it back",
         consequence: (by: string) => `${by} gets your reason by email. This link always opens the latest text.`,
@@ -161,6 +166,12 @@ export const reportMessages = defineMessages({
     },
   },
 });
+
+/** Names generated documents within a sentence. */
+export function nameDocuments(slots: readonly GeneratedSlot[], language: Language): string {
+  const { names, and } = reportMessages[language];
+  return slots.map((slot) => names[slot]).join(` ${and} `);
+}
 
 /** Returns the status hint for the generated report and letter while they are not yet in the dossier. */
 export function reportStatusHint(nomination: Pick<Nomination, "head">, language: Language): string {

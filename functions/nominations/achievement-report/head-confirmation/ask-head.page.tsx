@@ -139,7 +139,7 @@ function DocumentsCard(props: StepProps) {
               </li>
             ))}
             <li>
-              <a href={`${routes.nominationFiles(nomination.id)}#submission-letter`}>{messages.upload}</a>
+              <a href={`${routes.nominationFiles(nomination.id)}#${toConfirm.at(-1)}`}>{messages.upload}</a>
             </li>
           </ul>
         </Fold>
@@ -216,7 +216,7 @@ function ConfirmationStatus(props: Props) {
   );
 }
 
-function HeadForm({ nomination, canConfirm, form, seen }: Props) {
+function HeadForm({ nomination, canConfirm, form, seen, toConfirm }: Props) {
   const { language } = usePageContext();
   const otherHead = (
     <>
@@ -227,6 +227,7 @@ function HeadForm({ nomination, canConfirm, form, seen }: Props) {
   return (
     <Form form={form} action={routes.nominationReport(nomination.id)} class="confirm">
       <input type="hidden" name="seen" value={seen} />
+      <input type="hidden" name="documents" value={toConfirm.join(" ")} />
       <input type="hidden" name="shown" value={String(nomination.version)} />
       {canConfirm ? (
         <FormField form={form} name="who" more={{ other: otherHead }} />

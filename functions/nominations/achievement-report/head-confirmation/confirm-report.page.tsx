@@ -8,7 +8,7 @@ import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.p
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import type { GeneratedSlot } from "#schemas/catalogue/documents/slots.ts";
 import type { LetterDocument } from "#schemas/documents/letter-document.ts";
-import { reportMessages } from "../../letters/report.messages.ts";
+import { nameDocuments, reportMessages } from "../../letters/report.messages.ts";
 import type { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
 import { LetterText } from "./letter-text.page.tsx";
 
@@ -77,7 +77,7 @@ export function ConfirmReportPage(props: Props) {
       <PageHead
         title={status === "open" ? messages.title : unit}
         {...(status === "open" && {
-          lead: messages.lead(preparedBy, unit, props.toConfirm.length === 1),
+          lead: messages.lead(preparedBy, unit, nameDocuments(props.toConfirm, language)),
         })}
       />
       <div class="card">
@@ -99,6 +99,7 @@ export function ConfirmReportPage(props: Props) {
         <>
           <Form form={form} class="confirm">
             <input type="hidden" name="seen" value={seen} />
+            <input type="hidden" name="documents" value={props.toConfirm.join(" ")} />
             <FormFields form={form} />
             <Button kind="agree">{messages.act}</Button>
           </Form>

@@ -22,7 +22,7 @@ import {
   listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
 import { ConfirmReportPage } from "./confirm-report.page.tsx";
-import { confirmReportForm, returnReportForm } from "./confirm-report.rules.ts";
+import { confirmReportForm, readShownDocuments, returnReportForm } from "./confirm-report.rules.ts";
 import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
 import { reportConfirmedMail, reportReturnedMail } from "./report.mails.ts";
@@ -78,6 +78,7 @@ async function confirmDocuments(
 
   const result = await storeConfirmedDocuments(deps, nomination, {
     seen: form.get("seen") ?? "",
+    shown: readShownDocuments(form),
     actor: { kind: "body", name: by },
     confirmed: { by, email, at: deps.clock.now() },
     through: "mailed-link",

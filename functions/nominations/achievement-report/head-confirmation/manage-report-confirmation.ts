@@ -23,13 +23,13 @@ import {
   emptyGeneratedSlots,
   buildSubmissionDocuments,
   hashReportContent,
-  hasOwnReport,
   listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
 import { listOwnedPastLists } from "../../list/own-nominations.ts";
 import { isSelfScored } from "../../scores/scores.rules.ts";
 import { loadScoringScale } from "../../scores/scoring-scale.ts";
 import { AskHeadPage } from "./ask-head.page.tsx";
+import { readShownDocuments } from "./confirm-report.rules.ts";
 import { type ConfirmationDeps, confirmationProviders } from "./confirmation-deps.ts";
 import { loadDocumentInput } from "./load-document-input.ts";
 import { printUnsignedDocument } from "./print-unsigned-document.ts";
@@ -86,6 +86,7 @@ async function confirmOrAskHead(
   const { name: by, email } = viewer.person;
   const result = await storeConfirmedDocuments(deps, nomination, {
     seen: form.get("seen") ?? "",
+    shown: readShownDocuments(form),
     actor: actorFromSeat(seat),
     confirmed: { by, email, at: deps.clock.now() },
     through: "session",
@@ -174,7 +175,7 @@ async function buildHeadMail(
       unit: owner.name,
       occasion: String(shownVersion),
       confirmedAt,
-      isLetterOnly: hasOwnReport(files),
+      toConfirm: listDocumentsToConfirm(files),
     },
   );
   return {

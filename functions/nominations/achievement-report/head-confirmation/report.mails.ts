@@ -1,4 +1,5 @@
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
+import type { GeneratedSlot } from "#schemas/catalogue/documents/slots.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -10,6 +11,7 @@ import {
   type NominationMailContext,
   nominationPageButton,
 } from "../../dossier/nomination.mails.ts";
+import { nameDocuments } from "../../letters/report.messages.ts";
 
 type HeadRequest = {
   readonly by: string;
@@ -17,8 +19,7 @@ type HeadRequest = {
   readonly occasion: string;
   /** When this head confirmed an earlier version. */
   readonly confirmedAt: Instant | undefined;
-  /** The unit uploaded its own report. */
-  readonly isLetterOnly?: boolean;
+  readonly toConfirm: readonly GeneratedSlot[];
 };
 
 /**
@@ -27,14 +28,14 @@ type HeadRequest = {
  */
 export function reportAskedMail(
   facts: NominationMailContext,
-  { by, unit, occasion, confirmedAt, isLetterOnly = false }: HeadRequest,
+  { by, unit, occasion, confirmedAt, toConfirm }: HeadRequest,
 ): Mail {
-  const documents = isLetterOnly ? "tờ trình" : "báo cáo thành tích và tờ trình";
+  const documents = nameDocuments(toConfirm, "vi");
   return buildNominationMail(
     facts,
     "report-asked",
     occasion,
-    `${confirmedAt === undefined ? "Xin xác nhận" : "Nội dung đã sửa, xin xác nhận lại"} ${isLetterOnly ? "tờ trình" : "báo cáo thành tích"} của ${unit}: ${awardName(facts.nomination)}`,
+    `${confirmedAt === undefined ? "Xin xác nhận" : "Nội dung đã sửa, xin xác nhận lại"} ${nameDocuments(toConfirm.slice(0, 1), "vi")} của ${unit}: ${awardName(facts.nomination)}`,
     [
       paragraph(
         confirmedAt !== undefined
@@ -59,19 +60,13 @@ export const reportConfirmedMail = (
   facts: NominationMailContext,
   { by, occasion }: { readonly by: string; readonly occasion: string },
 ): Mail =>
-  buildNominationMail(
-    facts,
-    "report-confirmed",
-    occasion,
-    `Đã xác nhận báo cáo và tờ trình: ${facts.nomination.nominee.name}`,
-    [
-      paragraph(
-        `${by} đã xác nhận. Báo cáo thành tích và tờ trình đã có trong hồ sơ; ông/bà làm tiếp các mục còn lại rồi nộp.`,
-      ),
-      nominationFactsBlock(facts),
-      nominationPageButton(facts, "Mở hồ sơ để làm tiếp"),
-    ],
-  );
+  buildNominationMail(facts, "report-confirmed", occasion, `Đã xác nhận giấy tờ: ${facts.nomination.nominee.name}`, [
+    paragraph(
+      `${by} đã xác nhận. Giấy tờ do hệ thống soạn đã có trong hồ sơ; ông/bà làm tiếp các mục còn lại rồi nộp.`,
+    ),
+    nominationFactsBlock(facts),
+    nominationPageButton(facts, "Mở hồ sơ để làm tiếp"),
+  ]);
 
 export function reportReturnedMail(
   facts: NominationMailContext,
@@ -81,9 +76,9 @@ export function reportReturnedMail(
     facts,
     "facts-answered",
     `report-${occasion}`,
-    `Cần sửa báo cáo thành tích: ${facts.nomination.nominee.name}`,
+    `Cần sửa giấy tờ: ${facts.nomination.nominee.name}`,
     [
-      paragraph(`${by} chưa xác nhận báo cáo thành tích và tờ trình, với lý do: “${reason}”`),
+      paragraph(`${by} chưa xác nhận giấy tờ do hệ thống soạn, với lý do: “${reason}”`),
       paragraph("Xin sửa rồi gửi xác nhận lại. Khi chưa được xác nhận, hồ sơ chưa nộp được."),
       nominationFactsBlock(facts),
       nominationPageButton(facts, "Mở hồ sơ để sửa"),

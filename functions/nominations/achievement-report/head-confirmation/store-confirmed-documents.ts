@@ -37,6 +37,7 @@ type StoreResult = {
 /** A confirmation of the documents, with the hash of the text that was read (`seen`). */
 type Confirmation = {
   readonly seen: string;
+  readonly shown: readonly GeneratedSlot[];
   readonly confirmed: DocumentConfirmation;
   readonly through: PrintedConfirmation["through"];
   readonly actor: Actor;
@@ -53,10 +54,13 @@ export async function storeConfirmedDocuments(
   confirmation: Confirmation,
 ): Promise<StoreResult> {
   const { hasher, nominations } = deps;
-  const { seen } = confirmation;
+  const { seen, shown } = confirmation;
   if (hashReportContent(nomination, hasher) !== seen) return { outcome: "changed", nomination, mails: [] };
 
   const emptySlots = emptyGeneratedSlots(await nominations.listFiles(nomination.id));
+  // An upload was removed since, and nobody has read the document that would replace it.
+  if (emptySlots.some((slot) => !shown.includes(slot))) return { outcome: "changed", nomination, mails: [] };
+
   const generated = await generateDocuments(deps, nomination, confirmation, emptySlots);
   const result = await changeDraft(deps, nomination.id, (current) =>
     buildChange(deps, current, generated, confirmation),

@@ -103,6 +103,59 @@ it("generates the letter from the merit line alone, if the unit uploaded its rep
   ]);
 });
 
+describe("a draft with the unit's own letter", () => {
+  const letter = anAcceptedFile(id, "submission-letter");
+  const saveFile = async (file: typeof letter) => {
+    const before = (await deps.nominations.find(id))!;
+    await deps.nominations.save({ before, after: before, events: [], files: [file] });
+  };
+  const readPosted = ({ html }: { readonly html: string }) =>
+    Object.fromEntries(
+      parse(html)
+        .querySelectorAll("form.confirm input[type=hidden]")
+        .map((input) => [input.getAttribute("name") ?? "", input.getAttribute("value") ?? ""]),
+    );
+  beforeEach(async () => {
+    await saveFile(letter);
+    await callPage(describeNomination, answers);
+  });
+
+  it("shows the officer and the head only the report", async () => {
+    const officerPage = await callPage(manageReportConfirmation);
+    await callPage(manageReportConfirmation, director);
+    const headPage = await openLink(tokens()[0] ?? "");
+
+    expect(officerPage.text).toContain("Đọc báo cáo thành tích");
+    expect(officerPage.text).not.toMatch(/(Đọc|Tải) tờ trình/u);
+    expect(headPage.text).toContain("đã soạn báo cáo thành tích của");
+    expect(headPage.text).not.toMatch(/tờ trình/iu);
+  });
+
+  it("names no letter in the emails about the head's confirmation", async () => {
+    await callPage(manageReportConfirmation, director);
+    const [token = ""] = tokens();
+    await openLink(token, { answer: "return", reason: "Sai doanh thu" });
+    await openLink(token, { ...readPosted(await openLink(token)), consent: "yes" });
+
+    expect(deps.mails).toHaveLength(3);
+    expect(JSON.stringify(deps.mails)).not.toMatch(/tờ trình/iu);
+  });
+
+  it("generates no letter that the head has not read, if the own one is removed meanwhile", async () => {
+    await callPage(manageReportConfirmation, director);
+    const [token = ""] = tokens();
+    const stale = await openLink(token);
+    await saveFile({ ...letter, removed: true });
+
+    const refused = await openLink(token, { ...readPosted(stale), consent: "yes" });
+    expect(await generatedDocuments()).toEqual([]);
+    expect(refused.text).toContain("Đọc tờ trình");
+
+    await openLink(token, { ...readPosted(refused), consent: "yes" });
+    expect(await generatedDocuments()).toHaveLength(2);
+  });
+});
+
 it("does not call the papers missing while the head has yet to confirm them", async () => {
   const before = (await deps.nominations.find(id))!;
   await deps.nominations.save({ before, after: before, events: [], files: [anAcceptedFile(id, "achievement-report")] });
