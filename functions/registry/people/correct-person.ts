@@ -72,6 +72,7 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
       losesSecondPerson: await wouldLoseSecondPerson(deps, viewer.person, person, seats),
       name: person.name,
       approvers: guarded?.approvers ?? [],
+      hasLeftMailbox: isVacatedAddress(person.email),
       values: {
         was: form.get("was") ?? person.email,
         shown: form.get("shown") ?? String(version),

@@ -18,6 +18,7 @@ export const correctPersonMessages = defineMessages({
     reasonHint: "Ví dụ: ghi sai tên miền; đổi hộp thư cơ quan. Lý do được ghi vào nhật ký.",
     consequence:
       "Có hiệu lực ngay. Cả địa chỉ cũ và địa chỉ mới được báo. Đường dẫn đã gửi đến địa chỉ cũ không còn dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
+    leaverConsequence: "Người này đã để lại hộp thư cho người kế nhiệm. Địa chỉ riêng ghi ở đây có hiệu lực ngay.",
     proposalConsequence: (approvers: string) =>
       `Người này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
     noSecondPerson: "Đổi địa chỉ thư thì tỉnh không còn người thứ hai để xác nhận",
@@ -50,6 +51,7 @@ export const correctPersonMessages = defineMessages({
     reasonHint: "For example: wrong domain; the office has a new mailbox. This is recorded in the log.",
     consequence:
       "The change takes effect immediately. Both the old and the new address are notified. Links sent to the old address stop working; new ones are sent for all pending work.",
+    leaverConsequence: "This person left the mailbox to a successor. A personal address takes effect immediately.",
     proposalConsequence: (approvers: string) =>
       `This person decides or votes, so a second person must agree. Nothing changes until one of the following agrees using an emailed link: ${approvers}.`,
     noSecondPerson: "A new address leaves the province without a second person",

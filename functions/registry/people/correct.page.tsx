@@ -17,6 +17,8 @@ type Props = {
   readonly seats: readonly PersonRole[];
   readonly form: FormState;
   readonly losesSecondPerson: boolean;
+  /** She left her mailbox to a successor, and so has no former address that could be told. */
+  readonly hasLeftMailbox: boolean;
   /** Hidden fields: the email address and the seat log version at the time the form was rendered. */
   readonly values: Readonly<Record<string, string>>;
   /** Names of the possible second approvers; empty if no approval is needed. */
@@ -24,18 +26,22 @@ type Props = {
 };
 
 /** Renders the form that corrects a person's name or email address. Their roles are unaffected. */
-export function CorrectPersonPage({ name, seats, form, values, approvers, losesSecondPerson }: Props) {
+export function CorrectPersonPage(props: Props) {
+  const { name, seats, form, values, approvers, losesSecondPerson, hasLeftMailbox } = props;
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = correctPersonMessages[language];
   const roles = seats.map(({ role }) => registryMessages[language].roleNames[role]);
+  const consequence = hasLeftMailbox ? messages.leaverConsequence : messages.consequence;
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={name} lead={messages.lead} />
-      <p>
-        {messages.roles}: {[...new Set(roles)].join("; ")}
-      </p>
+      {roles.length > 0 && (
+        <p>
+          {messages.roles}: {[...new Set(roles)].join("; ")}
+        </p>
+      )}
       {losesSecondPerson && (
         <Notice kind="warning" title={messages.noSecondPerson}>
           <p>{messages.noSecondPersonNext(seatRules.coolingOffDays)}</p>
@@ -52,7 +58,7 @@ export function CorrectPersonPage({ name, seats, form, values, approvers, losesS
         }}
       >
         <FormFields form={form} />
-        <p>{approvers.length > 0 ? messages.proposalConsequence(approvers.join("; ")) : messages.consequence}</p>
+        <p>{approvers.length > 0 ? messages.proposalConsequence(approvers.join("; ")) : consequence}</p>
       </ConfirmStep>
     </Layout>
   );

@@ -179,6 +179,12 @@ describe("somebody who left her mailbox to a successor", () => {
     expect(html).toContain("Y Hoa");
     expect(text).not.toContain(".invalid");
   });
+
+  it("has a record that promises no email to the mailbox that she left", async () => {
+    await passOnLastDay();
+    const request = aSignedInRequest(signedInAs("admin"), { params: { person: "hoa" } });
+    expect(parsePage(await correctPerson(deps, request)).text).not.toContain("địa chỉ cũ");
+  });
 });
 
 describe("the leaver's personal data", () => {
