@@ -86,7 +86,11 @@ export const aCertificate = (options: CertificateOptions): TestCertificate => {
 /** Encodes DER certificates as PEM. */
 export const certificatesToPem = (...ders: readonly Uint8Array[]) =>
   ders
-    .map((der) => Buffer.from(der).toString("base64").replace(/.{64}/gu, "$&\n"))
+    .map((der) =>
+      Buffer.from(der)
+        .toString("base64")
+        .replace(/.{64}(?=.)/gu, "$&\n"),
+    )
     .map((text) => `-----BEGIN CERTIFICATE-----\n${text}\n-----END CERTIFICATE-----\n`)
     .join("");
 
