@@ -21,6 +21,7 @@ import { decisionListMessages } from "./decisions.messages.ts";
 
 type Props = {
   readonly decision: Decision;
+  readonly hasStandIn?: boolean;
   readonly mayCancel?: boolean;
   readonly reminderRefusal?: SignerReminderRefusal | "unsent" | undefined;
 };
@@ -44,16 +45,17 @@ function CancelledActions({ decision }: Props) {
   );
 }
 
-function WaitingActions({ decision: { id, version }, mayCancel, reminderRefusal }: Props) {
+function WaitingActions({ decision: { id, version }, hasStandIn, mayCancel, reminderRefusal }: Props) {
   const pageContext = usePageContext();
   const messages = decisionDetailMessages[pageContext.language];
   const cancelLink = mayCancel && (
     <a href={keepListFilter(routes.decisionCancel(id), pageContext)}>{messages.cancel}</a>
   );
   if (reminderRefusal) {
+    const reason = reminderRefusal === "enough" && hasStandIn ? "enoughWithStandIn" : reminderRefusal;
     return (
       <>
-        <p class="facts">{messages.noReminder[reminderRefusal]}</p>
+        <p class="facts">{messages.noReminder[reason]}</p>
         {cancelLink && <p class="action">{cancelLink}</p>}
       </>
     );

@@ -84,6 +84,7 @@ export const decisionDetailMessages = defineMessages({
     noReminder: {
       before: "Hôm nay đã nhắc người ký rồi.",
       enough: "Đã hết lượt nhắc qua thư; xin gọi điện, hoặc đề nghị người quản trị danh bạ cử người ký thay.",
+      enoughWithStandIn: "Đã hết lượt nhắc qua thư; xin gọi điện cho người ký thay.",
       unsent: "Thư nhắc người ký chưa đi được. Xin gọi điện cho người ký và báo người vận hành.",
       unheld: "Chưa có ai được ký quyết định này, nên chưa nhắc được.",
       onHold: "Chưa nhắc ký được, vì dự thảo có hồ sơ đang tạm dừng xét hoặc bị trùng.",
@@ -222,6 +223,7 @@ export const decisionDetailMessages = defineMessages({
     noReminder: {
       before: "The signer was reminded today.",
       enough: "The email reminders are used up. Please phone, or ask an administrator to name another signer.",
+      enoughWithStandIn: "The email reminders are used up. Please phone the stand-in.",
       unsent: "A reminder to the signer has not left. Please phone the signer, and tell the operator.",
       unheld: "Nobody may sign this decision yet, so nobody can be reminded.",
       onHold: "The chairman cannot sign while a name is blocked, so no reminder can be sent.",

@@ -50,6 +50,8 @@ type DecisionView = {
   readonly step: Pick<Interruption, "deadline" | "seats">;
   /** Why the signer cannot be reminded now. */
   readonly reminderRefusal?: SignerReminderRefusal | "unsent" | undefined;
+  /** A stand-in may sign, and still has time to. */
+  readonly hasStandIn?: boolean;
   readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
   readonly salary: BaseSalary | undefined;

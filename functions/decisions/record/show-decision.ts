@@ -20,7 +20,7 @@ import { decisionSubject } from "../document/decision-names.rules.ts";
 import { loadCurrentText, loadPrizeSalary, loadUnconfirmedLaw } from "../document/load-draft.ts";
 import { loadCurrentList, toSigner } from "../sign/approve-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
-import { findSignerReminderRefusal } from "../sign/signature-work.rules.ts";
+import { findSignerReminderRefusal, isStandInAwaited } from "../sign/signature-work.rules.ts";
 import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
 import { loadDecision } from "./find-decision.ts";
 import { hasBlockedAwardee } from "./listed-nominations.ts";
@@ -79,6 +79,7 @@ export async function showDecision(
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),
     signer: eligible[0]?.person.name,
     ...(await loadMailStatus(deps, decision, mails, { signerIds, isBlocked })),
+    hasStandIn: eligible.some(({ role }) => isStandInAwaited(role, decision, deps.clock.now())),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
     mayCancel: !(viewer && (await findOwnAmendedCase(deps, decision, viewer))),
     notice: chooseNotice(decision, query.get("said")),

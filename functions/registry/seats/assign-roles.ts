@@ -8,6 +8,7 @@ import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { assertUncorrected } from "../assert-unchanged.ts";
 import { rolesAssignedMail } from "../people/people.mails.ts";
+import { remainingAbsence } from "./stand-in/stand-in.rules.ts";
 
 /** Roles to assign at one organisation, their new holder, and who authorised the assignment. */
 type RoleAssignment = {
@@ -34,7 +35,7 @@ export async function assignRoles(
   if (roles.length === 0) return;
 
   const today = toLocalDate(clock.now());
-  const firstDay = standsIn && standsIn.from > today ? standsIn.from : today;
+  const firstDay = standsIn ? remainingAbsence(standsIn, today).from : today;
   const organisation = await registry.findOrganisation(organisationId);
   if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
 

@@ -1,5 +1,6 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { rolesAskedAfterLapse } from "#functions/who-may-act/second-approval.rules.ts";
+import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { Person, RoleName } from "#schemas/registry/registry.ts";
 import { isResultAnnounced, type Proposal } from "#schemas/registry/seat-change.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -13,7 +14,7 @@ export async function notifyOfResult(deps: ResultDeps, proposal: Proposal): Prom
   if (!answer || !isResultAnnounced(proposal)) return;
 
   const [asked, proposer] = await Promise.all([
-    loadHoldersOfAskedRoles(deps, proposal),
+    loadAskedPeople(deps, proposal),
     answer.given === "agreed" ? deps.registry.findPerson(by.personId) : undefined,
   ]);
   await deps.mailer.send(
@@ -23,12 +24,16 @@ export async function notifyOfResult(deps: ResultDeps, proposal: Proposal): Prom
 }
 
 /** Lists each person once. Neither the proposer nor the person who would get the seat was asked. */
-async function loadHoldersOfAskedRoles({ clock, registry }: ResultDeps, proposal: Proposal): Promise<Person[]> {
+async function loadAskedPeople(deps: ResultDeps, proposal: Proposal): Promise<Person[]> {
   const { by, from, to, seat, renewal = "allowed" } = proposal;
   const roles: RoleName[] = [seat.role, "administrator", ...rolesAskedAfterLapse[renewal]];
-  const holders = await registry.listNonOfficerHolders(toLocalDate(clock.now()), ({ role }) => roles.includes(role));
+  const [holders, approvers] = await Promise.all([
+    deps.registry.listNonOfficerHolders(toLocalDate(deps.clock.now()), ({ role }) => roles.includes(role)),
+    // The heads or the desk are asked from the start if nobody else can be reached.
+    findSecondApprovers(deps, proposal),
+  ]);
 
-  const people = new Map(holders.map(({ person }) => [person.id, person]));
+  const people = new Map([...holders, ...approvers].map(({ person }) => [person.id, person]));
   return [...people.values()].filter(({ id }) => id !== by.personId && (id !== to.personId || id === from));
 }
 

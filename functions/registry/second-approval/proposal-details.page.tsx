@@ -6,7 +6,7 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { dayBefore, formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
+import { remainingAbsence, standInRow } from "../seats/stand-in/stand-in.rules.ts";
 import { RegulationDetails } from "../vote-regulations/rule-simulation.page.tsx";
 import { approvalMessages } from "./agree.messages.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
@@ -82,10 +82,7 @@ function firstDayRows({ proposal, state, today }: ProposalView) {
   const { standsIn, answer } = proposal;
   if (state !== "waiting" && state !== "agreed") return standsIn ? [standInRow(standsIn, language)] : [];
   const earliest = answer ? toLocalDate(answer.at) : today;
-  if (standsIn) {
-    const from = standsIn.from > earliest ? standsIn.from : earliest;
-    return [standInRow({ ...standsIn, from }, language)];
-  }
+  if (standsIn) return [standInRow(remainingAbsence(standsIn, earliest), language)];
   return changeKind(proposal) === "added"
     ? [
         {

@@ -4,20 +4,26 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { formatDateTime } from "#schemas/values/dates.ts";
+import { formatDateTime, toLocalDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { standInRow } from "../seats/stand-in/stand-in.rules.ts";
+import { remainingAbsence, standInRow } from "../seats/stand-in/stand-in.rules.ts";
 import { approvalMessages } from "./agree.messages.ts";
 import { changeKind } from "./proposal-kinds.rules.ts";
 
 const titleOf = (proposal: Proposal): string => approvalMessages.vi[changeKind(proposal)].title;
 
-const factsOf = ({ at, reason, refuses, renewal, seat, standsIn, to }: Proposal): MailBlock => ({
+function absenceRows({ answer, standsIn }: Pick<Proposal, "answer" | "standsIn">) {
+  if (!standsIn) return [];
+  const absence = answer?.given === "agreed" ? remainingAbsence(standsIn, toLocalDate(answer.at)) : standsIn;
+  return [standInRow(absence, "vi")];
+}
+
+const factsOf = ({ answer, at, reason, refuses, renewal, seat, standsIn, to }: Proposal): MailBlock => ({
   kind: "facts",
   rows: [
     ...(refuses ? [{ label: approvalMessages.vi.refusal.dossier, value: refuses.dossier }] : []),
     ...((renewal ?? standsIn) ? [{ label: registryMessages.vi.roleNames[seat.role], value: to.name }] : []),
-    ...(standsIn ? [standInRow(standsIn, "vi")] : []),
+    ...absenceRows({ answer, standsIn }),
     { label: messages.reason, value: reason },
     { label: "Đề nghị lúc", value: formatDateTime(at, "vi") },
   ],

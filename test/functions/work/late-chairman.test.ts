@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { showDecision } from "#functions/decisions/record/show-decision.ts";
 import { showDesk } from "#functions/desk/board/show-desk.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
@@ -198,6 +199,44 @@ describe("the proposal of the chairman's stand-in", () => {
     await withdraw("admin", (await findProposal()).id);
     expect(resultsFor("chu-tich")).toEqual([expect.stringContaining("Trần Quản đã rút")]);
     expect(resultsFor("council-2")).toEqual([]);
+  });
+
+  it("tells the council's chair, who was asked in the absent chairman's place", async () => {
+    await propose("admin");
+    await deps.seats.answer("chu-tich", "agreed");
+    expect(resultsFor("council-1")).toEqual([expect.stringContaining("Không ai cần trả lời nữa")]);
+  });
+
+  describe("whose first day has passed", () => {
+    const remainingDays = /18\/10\/2022 – [^–]*30\/11\/2022/u;
+    beforeEach(proposeToCouncil);
+
+    it("is listed with the days that remain", async () => {
+      expect((await openForm("admin")).text).toMatch(remainingDays);
+    });
+
+    it("is not made again for the days that remain", async () => {
+      const { id } = await findProposal();
+      expect(await propose("admin", { from: "2022-10-18" })).toContain(id);
+    });
+
+    it("is announced with the day of its approval as the first", async () => {
+      await deps.seats.answer("council-3", "agreed");
+      for (const told of ["admin", "chu-tich"])
+        expect(resultsFor(told)).toEqual([expect.stringMatching(remainingDays)]);
+    });
+  });
+
+  it("ends the advice to name a stand-in on the decision's page once it is approved", async () => {
+    const readDecision = async () =>
+      parsePage(await showDecision(deps, aSignedInRequest(signedInAs("desk"), { params: { id: anId("d", 1) } }))).text;
+    await play(deps, { act: "sign" }, 1);
+    await passDays(11, 4, 3, 4);
+    await propose("admin", { from: "2022-11-01" });
+    expect(await readDecision()).toContain("cử người ký thay");
+
+    await deps.seats.answer("chu-tich", "agreed");
+    expect(await readDecision()).toContain("Đã hết lượt nhắc qua thư; xin gọi điện cho người ký thay.");
   });
 
   it("lets the sweep tell the proposer if the answer died before its emails", async () => {

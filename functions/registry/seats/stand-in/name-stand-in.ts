@@ -31,7 +31,14 @@ import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.
 import { notifyNewHolder } from "../notify-new-holder.ts";
 import { standInMessages } from "./stand-in.messages.ts";
 import { StandInPage } from "./stand-in.page.tsx";
-import { type Absence, type CoveredSeat, describeStandIn, listCoveredSeats, standInForm } from "./stand-in.rules.ts";
+import {
+  type Absence,
+  type CoveredSeat,
+  describeStandIn,
+  listCoveredSeats,
+  remainingAbsence,
+  standInForm,
+} from "./stand-in.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -116,11 +123,15 @@ async function describeSeat({ registry }: StandInDeps, seat: CoveredSeat, langua
   return { ...seat, label, standIns, isVacant };
 }
 
-/** Loads a person's proposals of stand-ins that can still be approved. */
+/** Loads a person's proposals of stand-ins that can still be approved, each with the days that remain. */
 async function loadWaitingProposals(deps: StandInDeps, proposer: Person): Promise<Proposal[]> {
   const pending = await deps.seatChanges.listPending();
   const own = pending.filter(({ by, standsIn }) => standsIn && by.personId === proposer.id);
-  return filterOpenProposals(deps, own);
+  const today = toLocalDate(deps.clock.now());
+  return (await filterOpenProposals(deps, own)).map((proposal) => ({
+    ...proposal,
+    standsIn: proposal.standsIn && remainingAbsence(proposal.standsIn, today),
+  }));
 }
 
 type StandInInput = Omit<Person, "id"> & Absence;

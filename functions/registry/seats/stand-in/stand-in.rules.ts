@@ -66,6 +66,12 @@ export function standInForm(
 
 export type Absence = { readonly from: LocalDate; readonly until: LocalDate };
 
+/** A seat never starts retroactively, so an approval on `day` gives only the days that remain. */
+export const remainingAbsence = ({ from, until }: Absence, day: LocalDate): Absence => ({
+  from: from > day ? from : day,
+  until,
+});
+
 export const describeStandIn = (name: string, seatLabel: string, absence: Absence, language: Language): string =>
   `${name} (${seatLabel}): ${standInRow(absence, language).value}`;
 
