@@ -161,9 +161,11 @@ function lacksReviewer(trace: Trace | undefined): boolean {
 }
 
 /** Names the next two stages. The first is the one at which the dossier waits, because it has yet to pass it. */
-function ComingStages({ nomination }: NominationView) {
+function ComingStages({ nomination, trace }: NominationView) {
   const { language } = usePageContext();
   const messages = nominationMessages[language];
+  if (trace?.waitsFor === "issue") return <p class="muted">{messages.ownerRestsNext}</p>;
+
   const titles = nomination.route
     .slice(nomination.current, nomination.current + 2)
     .map(({ name }) => getStageTitles(name, nomination).title[language]);

@@ -61,6 +61,13 @@ describe("a decision that was agreed to, but could not be issued", () => {
     expect(deps.mails.filter(({ text }) => /chưa\sđược\ský|ký\sthay/u.test(text))).toEqual([]);
   });
 
+  it("does not tell the unit that the signature comes next", async () => {
+    const request = aSignedInRequest(signedInAs("hoa"), { params: { id: anId("n", 1) } });
+    const { text } = parsePage(await showDossier(deps, request));
+    expect(text).toContain("Khi có kết quả hoặc cần bổ sung, hệ thống gửi thư báo.");
+    expect(text).not.toContain("Bước tiếp theo");
+  });
+
   it("keeps its cause after the signer has left", async () => {
     await play(deps, { act: "leave", personId: "chu-tich" }, 0);
     await passDays(15, 7);
@@ -156,7 +163,7 @@ describe("the proposal of the chairman's stand-in", () => {
     expect(deps.seats.approversAsked()).toEqual(asked);
   });
 
-  it.each([{ until: "2022-11-29" }, { name: "Lê Khác", email: "khac@vca.example" }])(
+  it.each([{ until: "2022-11-29" }, { name: "Trần Thị Phố" }, { name: "Lê Khác", email: "khac@vca.example" }])(
     "does not stop another with %j",
     async (fields) => {
       await propose("admin");

@@ -173,7 +173,7 @@ async function appointStandIn(
   return "done";
 }
 
-/** The same person for the same days leads to the proposal that already waits. */
+/** The same person for the same days leads to the proposal that already waits. A corrected name does not. */
 async function proposeStandIn(
   deps: StandInDeps,
   by: Person,
@@ -185,6 +185,7 @@ async function proposeStandIn(
     ({ seat, to, standsIn }) =>
       seatKey(seat) === seatKey({ role, organisationId }) &&
       isSameAddress(to.email, term.next.email) &&
+      to.name === term.next.name &&
       standsIn?.from === from &&
       standsIn.until === until,
   );
