@@ -69,11 +69,11 @@ const remediesByKind: Record<StallKind, (facts: RemedyFacts) => Remedy[]> = {
           { name: "endUnplaced", href: routes.deskNominationRefuse(wait.nomination.id) },
         ],
   campaign: chase,
-  voters: (facts) => [addVoter(facts)],
+  voters: (facts) => [addVoter(facts), ...offerMeeting(facts)],
   recusals: (facts) =>
     facts.wait?.nomination.wait?.isShareOutOfReach
       ? bringShareInReach(facts)
-      : [addVoter(facts), { name: "addVoters" }],
+      : [addVoter(facts), { name: "addVoters" }, ...offerMeeting(facts)],
   places: chase,
   conference: (facts) => [...chase(facts), { name: "askForConference" }],
   vacant: (facts) => [...appoint("appoint", facts), ...chase(facts)],
@@ -215,6 +215,11 @@ function addVoter({ wait, now }: RemedyFacts): Remedy {
   return unrepresented === undefined
     ? { name: "addMember", href: routes.registryCluster(cluster.year, cluster.id) }
     : appointment("appointVoter", { role: "cluster-voter", organisationId: unrepresented });
+}
+
+/** There may be no alliance to add, because the other clusters have voted, or mergers have left none. */
+function offerMeeting(facts: RemedyFacts): Remedy[] {
+  return addVoter(facts).name === "addMember" ? [{ name: "meetInstead" }] : [];
 }
 
 /** One more voter may suffice, but a cluster that has begun to vote takes no new member. */

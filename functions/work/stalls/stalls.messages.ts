@@ -96,6 +96,7 @@ export const stallMessages = defineMessages({
       appointVoterBy: "Người quản trị danh bạ ghi thêm được người bỏ phiếu.",
       askForConference:
         "Xin đề nghị cụm trưởng họp hội nghị và ghi kết quả. Năm nay cụm đã bình xét, nên không thêm được thành viên.",
+      meetInstead: "Nếu không thêm được thành viên, xin đề nghị cụm trưởng họp hội nghị và ghi kết quả.",
       addMember: "Thêm thành viên cho cụm",
       endUnplaced: "Kết thúc vì không xếp được cụm",
       draft: "Lập quyết định",
@@ -201,6 +202,7 @@ export const stallMessages = defineMessages({
       appointVoterBy: "An administrator can appoint a voter.",
       askForConference:
         "Please ask the cluster’s leader to hold and record a meeting. The cluster has voted this year, so it takes no new member.",
+      meetInstead: "If no member can be added, please ask the cluster’s leader to hold and record a meeting.",
       addMember: "Add a member to the cluster",
       endUnplaced: "End it for lack of a cluster",
       draft: "Draw up the decision",

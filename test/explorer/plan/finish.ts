@@ -51,6 +51,7 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
     const before = describeProgress(world, waitingIds);
     yield* doTasks(world, { chooser, round, idleRounds }, ballots);
     if (idleRounds > 0 && idleRounds % 2 === 0) yield* remedyStalls(world);
+    if (idleRounds > 4) yield* meetInSmallClusters(world);
     // Some people have no account, and so no home page.
     const accounts = new Set([...seatHolders(world).map(({ email }) => email), world.setbacks.gone?.email]);
     for (const { to, subject, links } of world.emails.slice(readCount)) {
@@ -144,6 +145,23 @@ function* remedyStalls(world: World): Generator<Move> {
   );
   for (const [first] of causes.values())
     for (const { personId } of people) yield { move: "remedy", who: personId, nomination: first!.nominationId };
+}
+
+/** If no alliance could be added, a dossier's trace advises asking the cluster's leader for a meeting. */
+function* meetInSmallClusters(world: World): Generator<Move> {
+  const { records } = world;
+  const stalled = records
+    .all("stall")
+    .flatMap(({ stall }) => (stall?.kind === "recusals" || stall?.kind === "voters" ? stall.nominationId : []))
+    .filter((id) => isStalled({ world }, id))
+    .map((id) => records.find("nomination", id)!);
+
+  const byForm = Map.groupBy(stalled, ({ seasonId, clusterId }) => `season=${seasonId}&cluster=${clusterId}`);
+  for (const [query, [first]] of byForm) {
+    const holder = first!.holder;
+    if (holder?.role !== "cluster-voter") continue;
+    yield visit(`cluster-voter@${holder.organisationId}`, `/meetings/new?${query}`);
+  }
 }
 
 /** A dutiful person avoids the refusal, but it is the task's remedy once a cluster has no flag left. */

@@ -222,6 +222,16 @@ it("the board leads to the form that ends a nomination, also if several lack a f
   ]);
 });
 
+it.each([2, 3])("a cluster of %i that can get no other member is told that it may meet", async (members) => {
+  await setMembers(members);
+  await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] });
+  const { id } = await deps.nominate(1, "lam-dong", inCluster);
+  await sweepDeadlines(deps);
+
+  const { text } = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id } })));
+  expect(text).toContain("Nếu không thêm được thành viên, xin đề nghị cụm trưởng họp hội nghị");
+});
+
 it("a leader who cannot open the vote is not reported as silent", async () => {
   await setMembers(3);
   await load({ seasons: [{ ...sampleRegistry.seasons[0], closes: "2022-09-20" }] });
