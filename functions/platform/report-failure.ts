@@ -61,6 +61,11 @@ export function reportHandledError(error: unknown, operation: string): void {
   metrics().addMetric(metric, MetricUnit.Count, 1);
 }
 
+/** Logs a timeout without counting it. Use it only if the work is retried, and another metric tells if it never ends. */
+export function reportTimeout(error: unknown, { operation, recordId }: Omit<Failure, "metric">): void {
+  log("warn", `${operation} timed out`, { recordId }, error);
+}
+
 export function recordMetric(metric: OperationMetric, value: number): void {
   metrics().addMetric(metric, operationMetrics[metric], value);
 }

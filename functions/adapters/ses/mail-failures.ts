@@ -1,5 +1,4 @@
-import { log } from "#functions/platform/logger.ts";
-import { reportFailure } from "#functions/platform/report-failure.ts";
+import { reportFailure, reportTimeout } from "#functions/platform/report-failure.ts";
 import { MailRecord } from "#schemas/messaging/mail.ts";
 import { Id } from "#schemas/primitives.ts";
 
@@ -13,7 +12,7 @@ export function reportMailFailure(error: unknown, mail: LoggedMail): false {
 
 /** A slow mail server is no failure. The outbox retries, and `OldestUnsentMailAge` tells if the email never leaves. */
 export function logMailTimeout(error: unknown, mail: LoggedMail): void {
-  log("warn", `Send ${mail.kind} email timed out`, { recordId: findRecordId(mail) }, error);
+  reportTimeout(error, { operation: `Send ${mail.kind} email`, recordId: findRecordId(mail) });
 }
 
 /** An entry names the record that the email is about. The email's own id would identify the recipient. */

@@ -1,4 +1,4 @@
-import type { FieldError } from "#functions/platform/components/forms/field.tsx";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { type Language, Line } from "#schemas/primitives.ts";
 import { type PersonName, readPersonName } from "#schemas/values/person-name.ts";
@@ -18,7 +18,7 @@ export function readAddressedName(form: URLSearchParams, stored: Nominee, langua
   return hasTitle ? titled : { name, ...(salutation && { salutation }) };
 }
 
-export function listSalutationErrors(form: URLSearchParams, language: Language): FieldError[] {
+export function listSalutationErrors(form: URLSearchParams, language: Language): FormState["errors"] {
   const choice = salutationField(language).read(form, "salutation", language);
   return "error" in choice ? [{ field: "salutation", message: choice.error }] : [];
 }

@@ -69,6 +69,7 @@ async function loadLateHolders(deps: RemindLateDeps, scope: OpenScope, language:
     deps.mailRecords.listLatestUndelivered(whenAllAreDelayed),
     deps.mailRecords.listDelayed(whenAllAreDelayed),
   ]);
+
   const late = (await loadHeldCounts(deps, open, { sessions }, scope)).filter(({ isLate }) => isLate);
   const holders = await loadHolders(deps, late, { seasons, sessions, seats, undelivered }, language);
   // No counter names a unit's people, so their reminders are those that no other holder got.
