@@ -47,6 +47,7 @@ export function sesSender({ from, helpLine, privacyUrl }: SenderSettings) {
     maxAttempts: 2,
     requestHandler: {
       connectionTimeout: 1_000,
+      requestTimeout: defaultTimeoutMs,
       throwOnRequestTimeout: true,
     },
   });
