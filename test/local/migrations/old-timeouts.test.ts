@@ -28,9 +28,10 @@ it("lets a waiting execution of 0.16.0 time out by its own definition, and then 
     headers: { accept: "text/html" },
   });
   expect(await history.text()).toContain("States.Timeout");
-  expect(reload()).toMatchObject({ state: "in-stage", current: waiting.current, runs: waiting.runs });
+  expect(reload()).toMatchObject({ state: "in-stage", current: waiting.current });
 
   await reviewByMail(host.url, demoUsers.desk, waiting.nominee.name, { answer: "approve" });
   await host.settled();
-  expect(reload()).toMatchObject({ state: "in-stage", current: waiting.current + 1, runs: waiting.runs });
+  expect(reload()).toMatchObject({ state: "in-stage", current: waiting.current + 1 });
+  expect(reload().runs, "the execution was restarted").toBe(waiting.runs);
 });
