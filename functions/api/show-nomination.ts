@@ -86,6 +86,8 @@ const releasedTitles: Partial<Record<NominationEvent["kind"], Record<Language, s
     en: "No answer: passed to someone who can act instead",
   },
   reassigned: { vi: "Chuyển nơi khác thẩm định", en: "Reassigned" },
+  "report-asked": { vi: "Gửi báo cáo, tờ trình để xác nhận", en: "Report and letter sent for confirmation" },
+  "report-confirmed": { vi: "Xác nhận báo cáo, tờ trình", en: "Report and letter confirmed" },
   signed: { vi: "Ký quyết định", en: "Decision signed" },
   "stage-escalated": {
     vi: "Quá hạn, đã nhắc và báo cấp trên",
