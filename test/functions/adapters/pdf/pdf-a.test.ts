@@ -136,6 +136,6 @@ describe("PDF/A-3 conformance", () => {
     walk(document.getTrailer().get("Root", "StructTreeRoot", "K"));
     const text = roles.join(" ");
     expect(text).toMatch(/^Document P P P P P P P H1 P P P P P H2 P P P P P P L LI LBody/u);
-    expect(text).toMatch(/Figure P Form P H1 P Table TR TH TH TH TH( TR TD TD TD TD){3}$/u);
+    expect(text).toMatch(/Figure P Form P H1 P Table TR TH TH TH( TR TD TD TD){3}$/u);
   });
 });
