@@ -1,5 +1,5 @@
 /**
- * The only handlers that accept an old sign-in, which may be in the hands of whoever found the phone. Add a handler
+ * The only handlers that accept an old sign-in, which a stranger may have found on a lost phone. Add a handler
  * only if all that it lets an officer read or do is her unit's work on dossiers. An audience is too wide a test,
  * because a bloc's leader is only an officer, and runs votes.
  */

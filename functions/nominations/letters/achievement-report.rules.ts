@@ -35,6 +35,7 @@ export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDo
   });
   const about = answered.filter(({ question }) => question.key === "about");
   const achievements = answered.filter((answer) => !about.includes(answer));
+
   const form = submissionLetterTemplates[owner.kind];
   const isPerson = nomination.nominee.kind === "individual";
   return {
