@@ -113,18 +113,25 @@ export function BallotStatePage(props: Props) {
   );
 }
 
-function describeStatus(
-  { session, status, mandate, receipt }: Props,
-  language: Language,
-): { title: string; text: string } {
+function describeStatus(props: Props, language: Language): { title: string; text: string } {
+  const { session, status, mandate, receipt } = props;
   const messages = ballotMessages[language];
   const isJustCast = receipt?.mailStatus === "new";
   if (isJustCast) return { title: messages.receiptTitle, text: messages.receiptLead };
 
   const { title, tell } = messages.standings[status];
+  if (hasBallotInFailedRound(props)) return { title, text: messages.failedRound };
+
   const time = formatDateTime(status === "not-yet" ? session.opensAt : session.closesAt, language);
   const deputy = mandate === undefined ? "" : `${mandate.name}, ${mandate.position}`;
   return { title, text: tell(time, deputy) };
+}
+
+const castStatuses: ReadonlySet<BallotStatus> = new Set(["already-cast", "written", "compared", "by-deputy"]);
+
+function hasBallotInFailedRound({ session, status, linkRound = session.round }: Props): boolean {
+  if (session.state !== "announced" || !castStatuses.has(status)) return false;
+  return session.results.some(({ round, quorate, damage }) => round === linkRound && (!quorate || damage));
 }
 
 function ReceiptMailNotice({ receipt }: Pick<Props, "receipt">) {

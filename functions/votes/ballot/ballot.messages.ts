@@ -105,6 +105,8 @@ export const ballotMessages = defineMessages({
         tell: (at: string) => `Phiên nhận phiếu đến ${at}. Việc mở trang này không làm thay đổi gì.`,
       },
     },
+    failedRound:
+      "Lần bỏ phiếu này không quyết định được gì, và lá phiếu không được chuyển sang phiên sau. Nếu ông/bà được mời dự phiên mới, xin bỏ phiếu lại.",
     hasOpinion: "Có một ý kiến bằng văn bản được nhập cho ông/bà",
     opinionNext: "Ý kiến đó chỉ được tính nếu ông/bà không tự bỏ phiếu. Lá phiếu ông/bà bỏ ở đây luôn được ưu tiên.",
     checkOpinion: "Xem điều đã nhập, và xác nhận nếu đúng",
@@ -221,6 +223,8 @@ export const ballotMessages = defineMessages({
         tell: (at: string) => `Voting closed at ${at}. Nothing was recorded.`,
       },
     },
+    failedRound:
+      "This vote decided nothing, and the ballot does not carry over. If you are invited to a new session, please vote again.",
     hasOpinion: "A written opinion was entered for you",
     opinionNext: "It counts only if you do not vote yourself. A ballot that you cast here always takes priority.",
     checkOpinion: "See what was entered, and confirm it if it is right",
