@@ -18,6 +18,7 @@ import { createUnitSearch } from "../search/unit-search.ts";
 import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
 import { findSeatsWithNewEmail, writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import { buildJoinRequestWrites, createJoinRequestMethods } from "../seats/join-requests.ts";
+import { findPredecessors, withPassedMailbox } from "../seats/passed-mailboxes.ts";
 import { searchSeatsByName, searchUnitsByName } from "../seats/search-seats.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createLegalChangeMethods } from "./dynamo-legal-changes.ts";
@@ -143,12 +144,17 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
     },
     ...createSeasonMethods(table),
     ...createJoinRequestMethods(table),
-    saveJoinRequest: (unit, { mails = [], ...rows } = {}) =>
-      table.write([
+    saveJoinRequest: async (unit, { mails = [], people = [], ...rows } = {}) => {
+      const at = clock.now();
+      const predecessors = await findPredecessors(table, people);
+      const applicants = people.map((person) => withPassedMailbox(person, predecessors, at));
+
+      await table.write([
         ...buildJoinRequestWrites(unit),
-        ...buildEditedRowWrites(rows),
-        ...buildOutboxWrites(mails, clock.now()),
-      ]),
+        ...buildEditedRowWrites({ ...rows, people: applicants }),
+        ...buildOutboxWrites(mails, at),
+      ]);
+    },
     savePhone: (personId, phone) => table.write([buildPhoneWrite({ personId, phone })]),
     saveEdit: async (
       rows,

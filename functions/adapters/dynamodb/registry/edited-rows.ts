@@ -1,7 +1,7 @@
 import type { RegistryRows } from "#functions/ports/registry/registry.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
-import { Cluster, Organisation, Person } from "#schemas/registry/registry.ts";
+import { Cluster, Organisation, Person, type PersonRole } from "#schemas/registry/registry.ts";
 import { isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { withFormerFacts } from "#schemas/rules/registry/former-facts.rules.ts";
@@ -51,9 +51,8 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   at: Instant,
 ): Promise<Rows> {
   const { organisations = [], people = [], clusters = [], roles = [] } = rows;
-  const [affiliations, predecessors, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
+  const [affiliations, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
     loadAppointmentAffiliations(table, roles, toLocalDate(at)),
-    findPredecessors(table, people, roles),
     table.getMany(
       Organisation,
       organisations.map(({ id }) => keys.organisation(id)),
@@ -73,17 +72,17 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
     return next.map((row) => withFormerFacts(row, byKey.get(keyOf(row)), at));
   };
   const affiliated = people.map((person) => withAffiliations(person, affiliations.get(person.id) ?? []));
+  const merged = merge(keepPhonesAndAffiliations(affiliated, storedPeople), storedPeople);
+  const editedPeople = noteAddressChanges(merged, storedPeople, at);
+  const predecessors = await findPredecessors(table, selectPossibleSuccessors(editedPeople, roles, at));
+
   const storedUnits = new Map(storedOrganisations.map((unit) => [unit.id, unit]));
   return {
     ...rows,
     organisations: merge(organisations, storedOrganisations).map((unit) =>
       withReplacedFacts(unit, storedUnits.get(unit.id), sha256Hex),
     ),
-    people: noteAddressChanges(
-      merge(keepPhonesAndAffiliations(affiliated, storedPeople), storedPeople),
-      storedPeople,
-      at,
-    ).map((person) => withPassedMailbox(person, predecessors.get(person.email.toLowerCase()), at)),
+    people: editedPeople.map((person) => withPassedMailbox(person, predecessors, at)),
     clusters: merge(clusters, storedClusters).map((next) =>
       withReplacedParts(
         next,
@@ -91,6 +90,12 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
       ),
     ),
   };
+}
+
+/** Those who are appointed or get a new address. Looking up everybody would double the reads of a registry file. */
+function selectPossibleSuccessors(people: readonly Person[], terms: readonly PersonRole[], at: Instant): Person[] {
+  const appointedIds = new Set(terms.filter(({ givenBy }) => givenBy !== undefined).map(({ personId }) => personId));
+  return people.filter(({ id, addressChangedAt }) => appointedIds.has(id) || addressChangedAt === at);
 }
 
 function noteAddressChanges(people: readonly Person[], stored: readonly Person[], at: Instant): Person[] {

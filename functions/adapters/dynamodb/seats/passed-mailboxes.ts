@@ -1,5 +1,5 @@
 import type { Instant } from "#schemas/primitives.ts";
-import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import type { Person } from "#schemas/registry/registry.ts";
 import { affiliationOfPassedMailbox, withAffiliations } from "#schemas/rules/registry/affiliations.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
@@ -7,16 +7,11 @@ import { findFormerOwners } from "../registry/people-by-email.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /**
- * Finds, by address, who last had the addresses of people whom somebody gives a term. A successor may be stored days
- * after the leaver gave up the address, when an approval arrives, so only its claim row connects the two.
+ * Finds, by address, who last had these people's addresses. A successor may be stored days after the leaver gave up the
+ * address, when an approval arrives, so only its claim row connects the two.
  */
-export function findPredecessors(
-  table: WorkTable,
-  people: readonly Person[],
-  terms: readonly PersonRole[],
-): Promise<ReadonlyMap<string, Person>> {
-  const appointedIds = new Set(terms.filter(({ givenBy }) => givenBy !== undefined).map(({ personId }) => personId));
-  const emails = people.filter(({ id }) => appointedIds.has(id)).map(({ email }) => email.toLowerCase());
+export function findPredecessors(table: WorkTable, people: readonly Person[]): Promise<ReadonlyMap<string, Person>> {
+  const emails = people.map(({ email }) => email.toLowerCase());
   return findFormerOwners(table, emails);
 }
 
@@ -24,7 +19,8 @@ export function findPredecessors(
  * Affiliates a person with the predecessor who left her the mailbox. A sign-in code names only an address, so the time
  * of the change is copied too, or the leaver's unused code would sign in the successor.
  */
-export function withPassedMailbox(person: Person, predecessor: Person | undefined, at: Instant): Person {
+export function withPassedMailbox(person: Person, predecessors: ReadonlyMap<string, Person>, at: Instant): Person {
+  const predecessor = predecessors.get(person.email.toLowerCase());
   if (!predecessor || !isVacatedAddress(predecessor.email)) return person;
 
   const affiliation = affiliationOfPassedMailbox(predecessor.id, toLocalDate(at));

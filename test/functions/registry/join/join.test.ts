@@ -14,15 +14,17 @@ import { answerJoinRequestByLink } from "#functions/registry/join/answer-join-re
 import { requestToJoin } from "#functions/registry/join/request-to-join.ts";
 import { verifyJoinCode } from "#functions/registry/join/verify-join-code.ts";
 import { listOrganisations } from "#functions/registry/organisations/list-organisations.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aPageRequest, aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
-import { withoutWrites } from "#test/support/refusals.ts";
+import { vacateSeats, withoutWrites } from "#test/support/refusals.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { fillServedForm } from "#test/support/served-form.ts";
+import { mailboxFormDriver, successorName } from "../people/passed-mailbox/mailbox-forms.ts";
 
 let deps: Awaited<ReturnType<typeof deskFixture>>;
 beforeEach(async () => {
@@ -448,5 +450,18 @@ describe("the link to an answered request", () => {
     const moved = { ...signedInAs("lan").person, email: "lan@elsewhere.example" };
     await deps.importRegistryFile(RegistryFile.parse({ people: [moved] }));
     expect((await open()).status).toBe(410);
+  });
+});
+
+it("affiliates an applicant with the leaver whose mailbox she uses while her appointment waits", async () => {
+  const email = "chutich@vca.example";
+  const seat = { role: "chairman", organisationId: nationalAllianceId } as const;
+  await vacateSeats(deps, "chairman");
+  await mailboxFormDriver(deps).appoint("admin", { email, consent: "chu-tich" }, seat);
+
+  const { person } = await join({ name: successorName, email });
+  expect(await deps.registry.findPerson(person)).toMatchObject({
+    name: successorName,
+    ties: [{ personId: "chu-tich" }],
   });
 });

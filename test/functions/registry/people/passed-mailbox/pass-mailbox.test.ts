@@ -200,6 +200,16 @@ describe("a role that needs a second approval", () => {
     expect(await forms.seatLogDifferences()).toEqual([]);
   });
 
+  it("affiliates the leaver with somebody whose address is corrected to the mailbox meanwhile", async () => {
+    await start();
+    await vacateSeats(deps, "chairman");
+    await appointChairman();
+
+    await forms.correct("admin", "hoa", { email: atChairmansAddress.email });
+    expect((await deps.registry.findPerson("hoa"))?.ties).toContainEqual({ personId: "chu-tich", until: "2022-11-08" });
+    expect(await forms.seatLogDifferences()).toEqual([]);
+  });
+
   it("takes no address without a reason", async () => {
     await start();
     await vacateSeats(deps, "chairman");
