@@ -51,8 +51,9 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   at: Instant,
 ): Promise<Rows> {
   const { organisations = [], people = [], clusters = [], roles = [] } = rows;
-  const [affiliations, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
+  const [affiliations, ofAppointed, storedOrganisations, storedPeople, storedClusters] = await Promise.all([
     loadAppointmentAffiliations(table, roles, toLocalDate(at)),
+    findPredecessors(table, selectAppointed(people, roles)),
     table.getMany(
       Organisation,
       organisations.map(({ id }) => keys.organisation(id)),
@@ -74,7 +75,10 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   const affiliated = people.map((person) => withAffiliations(person, affiliations.get(person.id) ?? []));
   const merged = merge(keepPhonesAndAffiliations(affiliated, storedPeople), storedPeople);
   const editedPeople = noteAddressChanges(merged, storedPeople, at);
-  const predecessors = await findPredecessors(table, selectPossibleSuccessors(editedPeople, roles, at));
+
+  // Looking up everybody's predecessor in the first batch would double the reads of a registry file.
+  const readdressed = editedPeople.filter(({ addressChangedAt }) => addressChangedAt === at);
+  const predecessors = new Map([...ofAppointed, ...(await findPredecessors(table, readdressed))]);
 
   const storedUnits = new Map(storedOrganisations.map((unit) => [unit.id, unit]));
   return {
@@ -92,10 +96,9 @@ export async function keepFormerFacts<Rows extends Partial<RegistryFile>>(
   };
 }
 
-/** Those who are appointed or get a new address. Looking up everybody would double the reads of a registry file. */
-function selectPossibleSuccessors(people: readonly Person[], terms: readonly PersonRole[], at: Instant): Person[] {
+function selectAppointed(people: readonly Person[], terms: readonly PersonRole[]): Person[] {
   const appointedIds = new Set(terms.filter(({ givenBy }) => givenBy !== undefined).map(({ personId }) => personId));
-  return people.filter(({ id, addressChangedAt }) => appointedIds.has(id) || addressChangedAt === at);
+  return people.filter(({ id }) => appointedIds.has(id));
 }
 
 function noteAddressChanges(people: readonly Person[], stored: readonly Person[], at: Instant): Person[] {
