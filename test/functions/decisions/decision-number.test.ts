@@ -56,15 +56,16 @@ describe("the number of a decision", () => {
     },
   );
 
-  it("parses only a plausible four-digit year", () => {
-    expect(["2022", " 2019 ", "22", "20222", "3022", "abcd"].map(parseYear)).toEqual([
-      2022,
-      2019,
-      undefined,
-      undefined,
-      undefined,
-      undefined,
-    ]);
+  it.each([
+    ["2022", 2022],
+    [" 2019 ", 2019],
+    ["22", undefined],
+    ["20222", undefined],
+    ["12022", undefined],
+    ["3022", undefined],
+    ["abcd", undefined],
+  ])("reads the year «%s» as %s", (typed, year) => {
+    expect(parseYear(typed)).toBe(year);
   });
 
   it("has a verification path without leading zeros", () => {

@@ -166,6 +166,10 @@ describe("When a deadline moves", () => {
     });
   });
 
+  it("a deadline that never moved is its own original", () => {
+    expect(deadlineOf({})).toMatchObject({ originalDue: end(17), extensions: [] });
+  });
+
   const ofDossier = {
     objectionSince: morning(11),
     duplicateSince: morning(12),
@@ -198,6 +202,12 @@ describe("Deadlines: the chairman has ten working days from the drafting", () =>
     [
       "or more after a recorded move",
       { due: end(24), extensions: [moved(11, 17, 24, "hold-lifted")] },
+      24,
+      [20, 25, 27],
+    ],
+    [
+      "up to the last of two moves",
+      { due: end(24), extensions: [moved(10, 17, 20), moved(11, 20, 24)] },
       24,
       [20, 25, 27],
     ],

@@ -38,6 +38,7 @@ describe("two records of one nominee", () => {
     ],
     ["certificates with one number in two years", certificate("1/QĐ", 2021), certificate("1/QĐ"), false],
     ["the same, with their two dates", cited("MERIT_CHAIR", 2021, 1), cited("MERIT_CHAIR", 2022, 1), false],
+    ["certificates on two papers without a number", certificate("QĐ-LM"), certificate("QĐ-UBND"), false],
     [
       "one dated paper, entered under two years",
       certificate("1/QĐ, 2022-01-05", 2021),
@@ -126,6 +127,7 @@ describe("an award of the unit is the nominee's own", () => {
     ["a team's, after a correction", team, title("Phòng Kế hoạch", { correctedTo: "Phòng Kế toán" }), true],
     ["not another team's title", team, title("Phòng Kỹ thuật"), false],
     ["not another team's flag", team, flag("Phòng Kỹ thuật"), false],
+    ["its unit's flag, which the team's name may only reword", team, flag(unit.name), true],
     ["not that of a team with its name elsewhere", team, title("Phòng Kế toán", { namesake: "Chi nhánh 2" }), false],
   ])("%s", (_case, nominee, past, isOwn) => {
     expect(selectOwnAwards(nominee, [past], ["HTX Pô Kô", "HTX Đăk Tô"])).toEqual(isOwn ? [past] : []);

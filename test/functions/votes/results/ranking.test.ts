@@ -5,14 +5,14 @@ import { allocatePlaces, toContender } from "#functions/votes/results/ranking.ru
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { rules } from "#test/support/vote-rules.ts";
 
-/** A nominee's agreeing votes out of its ballots, its appraised score, and the women among its 100 workers. */
+/** A nominee's agreeing votes out of its ballots, its appraised score, and its workers' percentage of women. */
 type Nominee = { agree: number; of?: number; score?: number; women?: number; isOnHold?: true };
 type Row = [string, Nominee[], string[]];
 
 /** Returns each nominee's rank and place, such as "1 taken", or "none". */
 function allocate(nominees: readonly Nominee[], flags: number, places = flags, rule: VoteRule = rules["a bloc"]) {
   const contenders = nominees.map(({ agree, of = 6, score, women }, index) => {
-    const workers = women === undefined ? undefined : { all: 100, women };
+    const workers = women === undefined ? undefined : { all: 200, women: women * 2 };
     return toContender({ nominationId: String(index), appraisedScore: score, workers }, rule, { agree, cast: of });
   });
   const onHold = nominees.flatMap(({ isOnHold }, index) => (isOnHold ? [String(index)] : []));
@@ -67,7 +67,7 @@ describe("Ties", () => {
     ["the score comes before women", [scored(six, 91), women(scored(six, 90))], ["1 taken", "2 beyond"]],
     ["70% women win (Nghị định 152/2025, 4)", [six, women(six)], ["2 beyond by law", "1 taken by law"]],
     ["more than 70% win", [women(six, 69), women(six, 100)], ["2 beyond by law", "1 taken by law"]],
-    ["69% women do not", [six, women(six, 69)], ["1 tied", "1 tied"]],
+    ["69.5% women do not", [six, women(six, 69.5)], ["1 tied", "1 tied"]],
     ["two with 70% or more still tie", [women(six), women(six, 90)], ["1 tied", "1 tied"]],
     [
       "those two leave a third out",

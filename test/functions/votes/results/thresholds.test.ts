@@ -25,14 +25,14 @@ function count(rule: RuleName, votes: string, round?: number) {
 }
 
 describe("Required shares", () => {
-  const sizes = [1, 5, 7, 9, 10, 11, 14, 15, 21, 25];
+  const sizes = [1, 5, 7, 9, 10, 11, 14, 15, 19, 21, 25];
 
   it.each<[string, VoteRule["passing"], number[]]>([
-    ["90% (Nghị định 98/2023, 30(7))", { percent: 90 }, [1, 5, 7, 9, 9, 10, 13, 14, 19, 23]],
-    ["80% (the same article)", { percent: 80 }, [1, 4, 6, 8, 8, 9, 12, 12, 17, 20]],
-    ["two thirds", { parts: 2, of: 3 }, [1, 4, 5, 6, 7, 8, 10, 10, 14, 17]],
-    ["more than half", "majority", [1, 3, 4, 5, 6, 6, 8, 8, 11, 13]],
-    ["half", { parts: 1, of: 2 }, [1, 3, 4, 5, 5, 6, 7, 8, 11, 13]],
+    ["90% (Nghị định 98/2023, 30(7))", { percent: 90 }, [1, 5, 7, 9, 9, 10, 13, 14, 18, 19, 23]],
+    ["80% (the same article)", { percent: 80 }, [1, 4, 6, 8, 8, 9, 12, 12, 16, 17, 20]],
+    ["two thirds", { parts: 2, of: 3 }, [1, 4, 5, 6, 7, 8, 10, 10, 13, 14, 17]],
+    ["more than half", "majority", [1, 3, 4, 5, 6, 6, 8, 8, 10, 11, 13]],
+    ["half", { parts: 1, of: 2 }, [1, 3, 4, 5, 5, 6, 7, 8, 10, 11, 13]],
   ])("%s is rounded up to whole votes", (_share, passing, needed) => {
     expect(sizes.map((members) => votesNeeded(passing, members))).toEqual(needed);
   });
@@ -72,6 +72,7 @@ describe("Required shares", () => {
 
   it.each([
     ["yyy-", true],
+    ["y---", true],
     ["aaaa", true],
     ["yyyn", false],
     ["----", false],

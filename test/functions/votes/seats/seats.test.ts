@@ -178,6 +178,7 @@ describe("members see who was replaced", () => {
     ["before the last count", results, "2022-10-11T03:00:00.000Z", false],
     ["at the last count", results, "2022-10-11T10:00:00.000Z", false],
     ["after it", results, "2022-10-11T10:00:00.001Z", true],
+    ["between two counts", [...results, aRound(2, [])], "2022-10-11T10:00:00.001Z", false],
   ])("a handover %s", (_case, counted, at, isOfRound) => {
     expect(isHandoverOfRound({ results: counted }, { ...aHandover(1, newcomer), at })).toBe(isOfRound);
   });

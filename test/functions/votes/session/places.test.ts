@@ -70,6 +70,13 @@ describe("a regulation gives one flag to an alliance and two to cooperatives", (
       1,
       split(0, 1),
     ],
+    [
+      "an open vote without a split may give its flag to either kind",
+      3,
+      { earlier: [open(5, { flagPlaces: 1 })] },
+      1,
+      split(0, 1),
+    ],
     ["a meeting ranked a cooperative", 3, { meetings: ranked("cooperative") }, 2, split(1, 1)],
     ["a meeting ranked two alliances", 4, { meetings: ranked("alliance", "alliance") }, 2, split(0, 2)],
   ])("%s", (_case, seasonPlaces, some, flagPlaces, placesByKind) => {
@@ -100,6 +107,7 @@ describe("a bloc has two flags and three certificates", () => {
       1,
       1,
     ],
+    ["during a vote on five nominees for one flag alone", { earlier: [open(5, { flagPlaces: 1 })] }, 1, 3],
     ["after a meeting", { meetings: [meeting] }, 1, 1],
     ["never fewer than none", { meetings: [meeting, meeting, meeting] }, 0, 0],
   ])("%s", (_case, some, flags, merits) => {
