@@ -9,6 +9,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { hasRoundFailed } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { PublishedVoteLists } from "../results/entry-lists.page.tsx";
@@ -44,7 +45,7 @@ export const receiptMailStatuses = ["new", "sent", "failed", "held", "offered"] 
 type Props = {
   readonly session: Session;
   readonly status: BallotStatus;
-  readonly linkRound?: number;
+  readonly linkRound: number;
   /** The member's deputy, if any. */
   readonly mandate?: { readonly name: string; readonly position: string } | undefined;
   /** Set if this link cast the ballot: the receipt email's status and recipient. */
@@ -129,9 +130,8 @@ function describeStatus(props: Props, language: Language): { title: string; text
 
 const castStatuses: ReadonlySet<BallotStatus> = new Set(["already-cast", "written", "compared", "by-deputy"]);
 
-function hasBallotInFailedRound({ session, status, linkRound = session.round }: Props): boolean {
-  if (session.state !== "announced" || !castStatuses.has(status)) return false;
-  return session.results.some(({ round, quorate, damage }) => round === linkRound && (!quorate || damage));
+function hasBallotInFailedRound({ session, status, linkRound }: Props): boolean {
+  return session.state === "announced" && castStatuses.has(status) && hasRoundFailed(session, linkRound);
 }
 
 function ReceiptMailNotice({ receipt }: Pick<Props, "receipt">) {

@@ -120,7 +120,8 @@ async function castAnswers(
   if (result.outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");
 
   const contact = namesContact(result.outcome) ? await loadDeskContact(deps) : undefined;
-  return htmlReply(pageContext, BallotStatePage, { session, status: result.outcome, contact }, 409);
+  const props = { session, status: result.outcome, linkRound: session.round, contact };
+  return htmlReply(pageContext, BallotStatePage, props, 409);
 }
 
 function redirectToReceipt(pageContext: PageContext, mailStatus: (typeof receiptMailStatuses)[number]): Reply {

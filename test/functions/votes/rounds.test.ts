@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import {
   freePlacesInRound,
+  hasRoundFailed,
   isSessionUnfinished,
   remainingCandidates,
   roundCandidates,
@@ -135,6 +136,15 @@ describe("During a session", () => {
       expect(isSessionUnfinished({ state })).toBe(isUnfinished);
     },
   );
+
+  it.each([
+    ["was counted with a quorum", {}, false],
+    ["had no quorum", { quorate: false }, true],
+    ["had a damaged ballot box", { damage: { refused: 1, unmatched: 1 } }, true],
+  ])("a second round that %s leaves the first as it was", (_case, changes, hasFailed) => {
+    const session = { results: [first, { ...second, ...changes }] };
+    expect([hasRoundFailed(session, 1), hasRoundFailed(session, 2)]).toEqual([false, hasFailed]);
+  });
 
   const results = [first, second];
   const chairWait = { asked: 1, due: closesAt };

@@ -24,6 +24,7 @@ type LinkRequest = Pick<PageRequest, "method" | "form" | "pageContext"> & {
 };
 type DeputyContext = {
   readonly session: Session;
+  readonly linkRound: number;
   readonly voter: Voter;
   readonly request: LinkRequest;
   readonly mandate: Mandate | undefined;
@@ -38,7 +39,7 @@ export async function nameDeputyRoute(deps: Parameters<typeof nameDeputy>[0], re
   const { pageContext } = resolved;
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const { session, voter, mandate, byDeputy, outcome } = resolved;
-  const context = { session, voter, request: { ...request, pageContext }, mandate };
+  const context = { session, linkRound: resolved.round, voter, request: { ...request, pageContext }, mandate };
   const status = request.method === "POST" ? 409 : 200;
   if (outcome !== "open" && outcome !== "deputed" && outcome !== "not-yet") {
     return showBallotStatus(deps, context, outcome, status);
@@ -61,7 +62,7 @@ const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request
 
 async function showBallotStatus(
   deps: Pick<Deps, "clock" | "registry">,
-  { request: { pageContext }, session, mandate }: DeputyContext,
+  { request: { pageContext }, session, linkRound, mandate }: DeputyContext,
   ballotStatus: BallotStatus,
   status: number,
 ): Promise<Reply> {
@@ -70,7 +71,8 @@ async function showBallotStatus(
     ...pageContext,
     path: pagePathname(pageContext).replace(/\/deputy$/, ""),
   };
-  return htmlReply(ballotContext, BallotStatePage, { session, status: ballotStatus, mandate, contact }, status);
+  const props = { session, status: ballotStatus, linkRound, mandate, contact };
+  return htmlReply(ballotContext, BallotStatePage, props, status);
 }
 
 async function takeBack(deps: Parameters<typeof nameDeputy>[0], context: DeputyContext): Promise<Reply> {

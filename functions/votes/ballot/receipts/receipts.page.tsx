@@ -11,7 +11,7 @@ import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { LostWorkNotice } from "#functions/serving/middleware/lost-work.page.tsx";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { withdrawnIds, roundCandidates } from "#schemas/rules/votes/rounds.rules.ts";
+import { hasRoundFailed, withdrawnIds, roundCandidates } from "#schemas/rules/votes/rounds.rules.ts";
 import type { LostWork } from "#schemas/runtime/operation.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
@@ -19,6 +19,7 @@ import { PublishedVoteLists } from "../../results/entry-lists.page.tsx";
 import { describeRecusalGround } from "../../session/recusal.messages.ts";
 import { voteMessages } from "../../session/votes.messages.ts";
 import { FoldedAnswers } from "../answer-summary.page.tsx";
+import { ballotMessages } from "../ballot.messages.ts";
 import { receiptMessages } from "./receipts.messages.ts";
 import { type ReceiptStatus, parseReceipt, parseSessionId } from "./receipts.rules.ts";
 
@@ -174,7 +175,7 @@ function CountedVotesTable({
 const nameContact = (session: SessionSummary | undefined, language: Language): string =>
   receiptMessages[language].contact[session?.allianceId === undefined ? "national" : "bloc"];
 
-function statusNotice({ language }: PageContext, session: Session, { status }: KnownReceiptStatus) {
+function statusNotice({ language }: PageContext, session: Session, { status, round }: KnownReceiptStatus) {
   const messages = receiptMessages[language];
   switch (status) {
     case "waiting": {
@@ -193,7 +194,8 @@ function statusNotice({ language }: PageContext, session: Session, { status }: K
     case "counted": {
       const { countedTitle: title, counted: body } = messages;
       const next = messages.countedNext(nameContact(session, language));
-      return { kind: "done", title, body, next } as const;
+      if (!hasRoundFailed(session, round)) return { kind: "done", title, body, next } as const;
+      return { kind: "warning", title, body: `${ballotMessages[language].failedRound} ${body}`, next } as const;
     }
   }
 }
