@@ -99,9 +99,7 @@ async function scanBatch(deps: SweepDeps, context: ScanContext, batch: readonly 
   const states = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
   const scanned = await markVoteObstacles(deps, context, states);
 
-  const outcomes = await mapInBatches(scanned, (one) =>
-    attempt("Reconcile nomination", () => reconcileAndFollowUp(deps, context, one), one.state.nomination.id),
-  );
+  const outcomes = await mapInBatches(scanned, (one) => reconcileAndFollowUp(deps, context, one));
   scan.outcomes.push(...outcomes);
 
   if (!recordStalls) return;
@@ -135,23 +133,34 @@ async function markVoteObstacles(
   });
 }
 
-/** Recovers a nomination's workflow or, if that is sound, follows up its work. */
+/** Recovers a nomination's workflow or, if that is sound, follows up its work. Undefined if the recovery failed. */
 async function reconcileAndFollowUp(
   deps: SweepDeps,
-  { scan: { abandonedClaims, findings }, reassignToCluster }: ScanContext,
+  context: ScanContext,
   { state, dossier }: ScannedDossier,
-): Promise<ReconcileOutcome> {
-  if (dossier && hasAbandonedClaim(dossier, deps.clock.now())) abandonedClaims.push(dossier.nomination);
+): Promise<ReconcileOutcome | undefined> {
+  const { attempt, scan } = context;
+  const { id } = state.nomination;
+  if (dossier && hasAbandonedClaim(dossier, deps.clock.now())) scan.abandonedClaims.push(dossier.nomination);
 
-  const outcome = await reconcileNomination(deps, state);
+  const outcome = await attempt("Reconcile nomination", () => reconcileNomination(deps, state), id);
   if (outcome !== "sound") return outcome;
 
+  // A failed reminder says nothing about the workflow, so it must not raise the board's technical warning.
+  await attempt("Follow up nomination", () => followUpWork(deps, context, { state, dossier }), id);
+  return outcome;
+}
+
+async function followUpWork(
+  deps: SweepDeps,
+  { scan: { findings }, reassignToCluster }: ScanContext,
+  { state, dossier }: ScannedDossier,
+): Promise<void> {
   const newHolder = await reassignToCluster(state);
   if (newHolder) findings.news.set(seatKey(newHolder), { party: newHolder, times: [deps.clock.now()] });
   else if (dossier) await followUpDossier(deps, findings, dossier);
 
   if (dossier) await notifyLateArrival(deps, dossier);
-  return outcome;
 }
 
 /** Brings each nomination's concerns, deadline, place and recusals up to date. One whose refresh fails stays as it was. */

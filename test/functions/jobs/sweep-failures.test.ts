@@ -28,6 +28,14 @@ const sweepWithFailing = (port: keyof typeof deps, method: string, error: Error)
     [port]: { ...(deps[port] as object), [method]: () => Promise.reject(error) },
   });
 
+async function saveWithoutExecution() {
+  const id = anId("n", 2);
+  const after = { ...(await deps.nomination(1)), id, visit: 0, eventCount: 0 };
+  await deps.nominations.save({ after, events: [] });
+  deps.engine.states.set(id, "absent");
+  return id;
+}
+
 describe("a failed step of the sweep", () => {
   it.each([
     ["registrySheets", "resumeImport", "Write registry sheets"],
@@ -47,10 +55,7 @@ describe("a failed step of the sweep", () => {
   });
 
   it("logs the record id", async () => {
-    const id = anId("n", 2);
-    const after = { ...(await deps.nomination(1)), id, visit: 0, eventCount: 0 };
-    await deps.nominations.save({ after, events: [] });
-    deps.engine.states.set(id, "absent");
+    const id = await saveWithoutExecution();
     await sweepWithFailing("executions", "startNomination", new Unavailable("workflows"));
     expect(errors()).toMatchObject([{ message: "Reconcile nomination failed", recordId: id }]);
   });
@@ -61,6 +66,28 @@ describe("a failed step of the sweep", () => {
     expect(lines.at(-1)).toMatchObject({ failures: 0 });
     expect(countMetric("SweepFailures")).toBe(0);
   });
+});
+
+describe("the warning that a dossier cannot be advanced", () => {
+  const listStallKinds = async () => (await deps.stalls.listAll()).map(({ kind }) => kind);
+
+  it("is recorded if its execution cannot be started", async () => {
+    await saveWithoutExecution();
+    await sweepWithFailing("executions", "startNomination", new Unavailable("workflows"));
+    expect(await listStallKinds()).toContain("adrift");
+  });
+
+  it.each([new Unavailable("table"), new StaleWrite("condition")])(
+    "is not recorded if only passing on its overdue review meets $name",
+    async (error) => {
+      deps.setNow("2022-12-12T04:00:00.000Z");
+      await sweepWithFailing("nominations", "save", error);
+      expect(lines).toContainEqual(
+        expect.objectContaining({ message: expect.stringMatching(/^Follow up nomination/) }),
+      );
+      expect(await listStallKinds()).not.toContain("adrift");
+    },
+  );
 });
 
 it("logs only the totals of a sweep in which nothing fails", async () => {
