@@ -2,16 +2,15 @@ import { findVotingYear } from "#functions/campaigns/award-year.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
-import type { Page } from "#functions/ports/paging.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { RoleName, Seat } from "#schemas/registry/registry.ts";
-import { toOpenCount, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { signingSeat } from "#schemas/work/obligation.ts";
+import { type CutList, firstOf, fromPage, none } from "./cut-list.ts";
 import type { KnownRecords } from "./load-dossiers.ts";
+import { queryHiddenGroups } from "./query-hidden-groups.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Rows read per list. Those of the desk's lists that need a second read fit one batch together. */
@@ -29,27 +28,10 @@ export const maxRows = {
   decisions: 20,
   stalls: 20,
   blocked: 20,
-  hiddenGroups: 2,
-  perHiddenGroup: 5,
   missed: 8,
   earlierAwards: 100,
   reviewsAndAwards: 60,
 };
-
-/** The first rows of a list. */
-export type CutList<Item> = { readonly items: readonly Item[]; readonly hasMore: boolean };
-
-const fromPage = <Item>({ items, next }: Page<Item>): CutList<Item> => ({
-  items,
-  hasMore: next !== undefined,
-});
-
-async function firstOf<Item>(limit: number, list: (limit: number) => Promise<readonly Item[]>): Promise<CutList<Item>> {
-  const items = await list(limit + 1);
-  return { items: items.slice(0, limit), hasMore: items.length > limit };
-}
-
-const none = { items: [], hasMore: false };
 
 export type PersonLists = Awaited<ReturnType<typeof queryLists>>;
 
@@ -82,8 +64,10 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   const counts = needsCounts ? await nominations.countOpen(countedSeats) : [];
 
   const mayBeReturned = !needsAllCounts || counts.some((count) => count.awaited === "revision" && isProvincial(count));
+  // An unsigned decision brings its own task, so its dossiers need not be found.
+  const undrafted = counts.filter(({ decisionId }) => !unsigned.items.some(({ id }) => id === decisionId));
   const [hidden, returned] = await Promise.all([
-    queryHiddenGroups(deps, seats, counts, queues),
+    queryHiddenGroups(deps, seats, undrafted, queues),
     mayBeReturned ? queryReturnedToOffice(deps, { person, seats }) : [],
   ]);
 
@@ -193,43 +177,6 @@ function queryReturnedToOffice({ taskSources }: WorkDeps, viewer: Viewer): Promi
     return { items: items.filter(isConcerned), hasMore };
   });
   return Promise.all(lists);
-}
-
-const groupKey = ({ seasonId, awaited, clusterId }: OpenCount): string => `${seasonId} ${awaited} ${clusterId}`;
-
-/**
- * One season's hundreds can fill the desk's queues, and an administrator has none. This reads the first dossiers of
- * each vote or decision that the counters have and the queues do not.
- */
-async function queryHiddenGroups(
-  { nominations }: WorkDeps,
-  seats: readonly Seat[],
-  counts: readonly OpenCount[],
-  queues: readonly CutList<ListedNomination>[],
-): Promise<CutList<CutList<ListedNomination>>> {
-  const listed = queues.flatMap(({ items }) => items.flatMap((one) => toOpenCount(one) ?? []));
-  const listedKeys = new Set(listed.map(groupKey));
-  const hidden = counts
-    .filter((count) => seats.some((seat) => isGroupWorkOf(seat, count)))
-    .filter((count) => !isProvincial(count) && !listedKeys.has(groupKey(count)))
-    .toSorted((a, b) => `${a.awaited} ${a.due}`.localeCompare(`${b.awaited} ${b.due}`));
-  const groups = [...new Map(hidden.map((count) => [groupKey(count), count])).values()];
-
-  const items = await Promise.all(
-    groups.slice(0, maxRows.hiddenGroups).map(async ({ seasonId, awaited, clusterId }) => {
-      const paging = { clusterId, limit: maxRows.perHiddenGroup };
-      return awaited === "revision" ? none : fromPage(await nominations.listByStage(seasonId, awaited, paging));
-    }),
-  );
-  return { items, hasMore: groups.length > items.length };
-}
-
-function isGroupWorkOf({ role }: Seat, { awaited, mark, role: holderRole }: OpenCount): boolean {
-  if (role === "administrator") return mark === "undecided";
-  if (role !== "desk" || isCountBlocked({ mark })) return false;
-
-  const isPassedOnVote = awaited === "cluster-vote" && holderRole === "desk";
-  return awaited === "council-vote" || awaited === "decision" || isPassedOnVote;
 }
 
 /** A province's own answers omit the dossiers that the desk or a merged alliance appraised, so both lists are read. */

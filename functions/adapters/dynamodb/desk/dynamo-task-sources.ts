@@ -8,6 +8,7 @@ import { ListedNomination, listedNominationAttributes, Nomination } from "#schem
 import { StageRecord } from "#schemas/nominations/stage.ts";
 import { CampaignYear } from "#schemas/registry/pledge.ts";
 import { OperationStatus } from "#schemas/runtime/operation.ts";
+import { endOfDay, startOfDay } from "#schemas/values/dates.ts";
 import { SessionSummary } from "#schemas/votes/session.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
@@ -61,6 +62,19 @@ export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: O
           index: "byHolder",
           partition: indexPartitions.holderOfSeat(deskSeat, true),
           prefix: passedOnPrefix(leader),
+          projection: listedNominationAttributes(),
+        },
+        limit,
+      ),
+    listDecisionArrivals: (seasonId, day, limit) =>
+      table.queryAllLagging(
+        ListedNomination,
+        {
+          index: "byQueue",
+          partition: indexPartitions.queueOfStage(seasonId, "decision"),
+          prefix: startOfDay(day),
+          throughPrefix: endOfDay(day),
+          newestFirst: true,
           projection: listedNominationAttributes(),
         },
         limit,
