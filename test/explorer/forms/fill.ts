@@ -128,10 +128,13 @@ const conditional =
   /^(why-|reason-|name-\d|unit-\d|figure-[3-9]|campaign[A-Z]|opens[A-Z]|heir|teamName|other|namesake)/;
 
 function write(control: Control, filling: Filling, isWrong: boolean): string {
-  const { name, values, isOptional } = control;
+  const { name, values, isOptional, notes } = control;
   const { chooser, isDutiful } = filling;
   const current = values[0] ?? "";
   const answers = listAnswers(control, filling);
+  // A conference's form has a count for each nominee, and guessing would seldom get them all right at once.
+  const statedCount = name.startsWith("agree-") ? notes.match(/\d+/g)?.at(-1) : undefined;
+  if (isWrong && statedCount !== undefined && statedCount !== current) return statedCount;
   if (isWrong) {
     const others = [...answers, ""].filter((one) => one !== current);
     const weigh = (one: string) => (one === others[0] ? 4 : 1);
