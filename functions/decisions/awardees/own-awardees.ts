@@ -6,13 +6,27 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 
+type AwardeeDeps = Pick<Deps, "decisions" | "nominations" | "registry">;
+
 /** Loads the awardees whose dossiers the viewer may read, or throws `Forbidden`. Undefined for the desk, which gets all. */
 export async function loadOwnAwardeeIds(
-  deps: Pick<Deps, "decisions" | "nominations" | "registry">,
+  deps: AwardeeDeps,
   viewer: Viewer,
   decisionId: Id | undefined,
 ): Promise<Id[] | undefined> {
   if (findDeskSeat(viewer)) return undefined;
+
+  const ids = await listReadableAwardeeIds(deps, viewer, decisionId);
+  if (ids.length === 0) throw new Forbidden("The decision lists none of the viewer's awardees");
+  return ids;
+}
+
+/** Looks only among the awardees of the viewer's own units and provinces. */
+export async function listReadableAwardeeIds(
+  deps: AwardeeDeps,
+  viewer: Viewer,
+  decisionId: Id | undefined,
+): Promise<Id[]> {
   const seatIds = viewer.seats.map(({ organisationId }) => organisationId);
   const [decision, alliances] = await Promise.all([
     decisionId === undefined ? undefined : deps.decisions.find(decisionId),
@@ -28,6 +42,5 @@ export async function loadOwnAwardeeIds(
   );
   const ids: Id[] = [];
   for (const candidate of candidates) if (await mayReadNomination(deps, viewer, candidate)) ids.push(candidate.id);
-  if (ids.length === 0) throw new Forbidden("The decision lists none of the viewer's awardees");
   return ids;
 }

@@ -1,3 +1,4 @@
+import { listReadableAwardeeIds } from "#functions/decisions/awardees/own-awardees.ts";
 import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
 import { movedNoticePrefix } from "#functions/nominations/dossier/notices.mails.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -14,10 +15,10 @@ import { asksToConfirmEntry, findButtonPath } from "./stored-notice.rules.ts";
 
 /** The page that an email's button opens. */
 type Target =
-  | { readonly page: "earlier-award" | "nomination" | "session"; readonly id: string }
+  | { readonly page: "earlier-award" | "nomination" | "register" | "session"; readonly id: string }
   | { readonly page: "awardees-sheet" | "desk" | "other" };
 
-type NewsDeps = Pick<Deps, "clock" | "nominations" | "registry" | "taskSources">;
+type NewsDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "registry" | "taskSources">;
 
 /** Selects the held emails that are for a seat which was left, or whose news was undone or answered since. */
 export async function selectOutdatedNews(
@@ -49,6 +50,7 @@ async function isCurrent(deps: NewsDeps, viewer: Viewer, mail?: Mail): Promise<b
 
   const target = parseTarget(mail);
   if (target.page === "nomination") return isNominationCurrent(deps, viewer, target.id, mail);
+  if (target.page === "register") return isRegisterCurrent(deps, viewer, target.id, mail);
   if (target.page === "session") return isSessionCurrent(deps, viewer, target.id);
   if (target.page === "earlier-award") return isEntryCurrent(deps, viewer, target.id, mail);
   if (target.page === "awardees-sheet") return findViewerSeat(viewer, ["reviewer"]) !== undefined;
@@ -73,6 +75,16 @@ async function isNominationCurrent(
 
   const isAnswered = mail.kind === "draft-reminder" && nomination.state !== "draft";
   return canReadNomination(viewer, nomination) && !isOverturned(mail, nomination) && !isAnswered;
+}
+
+/** A former reviewer may still read her own unit's dossier, but not the register. */
+async function isRegisterCurrent(deps: NewsDeps, viewer: Viewer, decisionId: string, mail: Mail): Promise<boolean> {
+  if (!findViewerSeat(viewer, ["reviewer"])) return false;
+
+  const awardeeId = mail.result?.nominationIds[0];
+  if (awardeeId !== undefined) return isNominationCurrent(deps, viewer, awardeeId, mail);
+  // The notice of an amendment names no dossier.
+  return (await listReadableAwardeeIds(deps, viewer, decisionId)).length > 0;
 }
 
 /** The digest's subject would count a result that a later notice takes back. */
@@ -110,17 +122,19 @@ async function isEntryCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail: 
 
 function parseTarget(mail: Mail): Target {
   const path = findButtonPath(mail) ?? "";
-  // A viewer who may read one of the notice's dossiers may also open its decision in the register.
-  const awardeeId = path.startsWith(`${routes.awards()}?`) ? mail.result?.nominationIds[0] : undefined;
-  if (awardeeId !== undefined) return { page: "nomination", id: awardeeId };
+  const [pathname, query] = path.split("?");
+  if (pathname === routes.awards()) return { page: "register", id: new URLSearchParams(query).get("decision") ?? "" };
 
   const id = path.slice(path.lastIndexOf("/") + 1);
   if (path === routes.nomination(id)) return { page: "nomination", id };
+  // A people list opens for those who may read its dossiers.
+  const [dossierId] = mail.about;
+  if (path === routes.peopleList(id) && dossierId !== undefined) return { page: "nomination", id: dossierId };
   if (path === routes.session(id)) return { page: "session", id };
   // Data format 8 held notices to reviewers that link a decision's list of awardees.
   if (path === routes.decisionAwardeesSheet(path.split("/")[2] ?? "")) return { page: "awardees-sheet" };
   if (path === routes.earlierAward(id)) return { page: "earlier-award", id };
-  return { page: path === routes.desk() ? "desk" : "other" };
+  return { page: pathname === routes.desk() || pathname === routes.standIn() ? "desk" : "other" };
 }
 
 function isMovedNoticeOf({ id }: MailRecord, subjectId: string): boolean {

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
+import { findButtonPath } from "#functions/work/digest/stored-notice.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
@@ -69,4 +70,32 @@ it.each([
   const lastDay = { seasonId: "nam-2022", closes: "2022-12-31" };
   expect(await isTold(deps, personId, { ...notices[kind], lastDay })).toBe(true);
   expect(await isTold(deps, personId, notices[kind])).toBe(false);
+});
+
+it.each([
+  ["lan", true],
+  ["binh", false],
+  ["hoa", false],
+])("tells of an amendment in a province's register only its reviewers: %s", async (personId, expected) => {
+  const deps = await startWith(dossiers.awarded);
+  await deps.awaitSignature(1);
+  expect(await isTold(deps, personId, notices["province correct"])).toBe(expected);
+});
+
+it("drops a province's notice of awards for a former reviewer who is still the awardee's officer", async () => {
+  expect(await isTold(await startWith(dossiers.awarded), "hoa", notices["province awarded"])).toBe(false);
+});
+
+it("tells an officer of another unit nothing whose page would refuse her", async () => {
+  const deps = await startWith(dossiers.awarded);
+  const stranger = { person: signedInAs("khac").person, seats: [{ role: "officer", organisationId: "htx-khac" }] };
+  await deps.enterEarlierAward(1);
+  await deps.waitAt(2, "council-vote");
+  await deps.open(1, {}, "council");
+
+  const held = Object.values(notices).map((notice) => buildPendingMailRecord(notice, now));
+  const outdated = await selectOutdatedNews(deps, stranger, held);
+  const told = held.filter((record) => record.waiting.mayWait && !outdated.includes(record));
+  const publicPage = /^\/($|verify\/|receipts\?)/u;
+  expect(told.map(({ waiting }) => findButtonPath(waiting)).filter((path) => !publicPage.test(path))).toEqual([]);
 });
