@@ -59,6 +59,8 @@ function answer(control: Control, filling: Filling, attempt: Attempt, taken: Set
   const retrying = { ...filling, chooser: subChooser(filling.chooser, attempt.number) };
   if (name.startsWith("choice-")) return vote(control, retrying, attempt, taken);
   if (name.startsWith("reason-") && attempt.fields["choices"]?.includes("return")) return ["Báo cáo chưa ký (mẫu)."];
+  if (name.startsWith("agree-") && attempt.wrong.some((id) => id.includes("agree-")))
+    return recount(control, filling, isWrong);
   if (attempt.number > 0 && !isWrong && attempt.wrong.length > 0) return control.values;
   if (type === "checkbox") return tick(control, retrying, isWrong);
   if (type === "radio" || type === "select") return choose(control, retrying, isWrong, taken);
@@ -84,6 +86,16 @@ function vote(
   if (agrees) agreed.add(name);
   const other = number === 0 && chooser.chance(`${name} other`, 0.1) ? chooser.pick(name, options) : options[1];
   return [(agrees ? options[0] : other) ?? options[0]!];
+}
+
+/**
+ * Corrects a nominee's votes at a conference. Guessing would seldom make all counts agree with the ranks, so only the
+ * ranked keep votes, and as many as the refusal states.
+ */
+function recount({ name, values, notes }: Control, { form }: Filling, isWrong: boolean): string[] {
+  const rank = form.controls.find((one) => one.name === name.replace("agree-", "rank-"));
+  if (rank?.values[0] === "none") return ["0"];
+  return isWrong ? [notes.match(/\d+/g)?.at(-1) ?? "1"] : values;
 }
 
 /** Boxes that change what the form does, instead of completing it. */
@@ -128,13 +140,10 @@ const conditional =
   /^(why-|reason-|name-\d|unit-\d|figure-[3-9]|campaign[A-Z]|opens[A-Z]|heir|teamName|other|namesake)/;
 
 function write(control: Control, filling: Filling, isWrong: boolean): string {
-  const { name, values, isOptional, notes } = control;
+  const { name, values, isOptional } = control;
   const { chooser, isDutiful } = filling;
   const current = values[0] ?? "";
   const answers = listAnswers(control, filling);
-  // A conference's form has a count for each nominee, and guessing would seldom get them all right at once.
-  const statedCount = name.startsWith("agree-") ? notes.match(/\d+/g)?.at(-1) : undefined;
-  if (isWrong && statedCount !== undefined && statedCount !== current) return statedCount;
   if (isWrong) {
     const others = [...answers, ""].filter((one) => one !== current);
     const weigh = (one: string) => (one === others[0] ? 4 : 1);
