@@ -5,6 +5,7 @@ import { toTask } from "#functions/who-may-act/asked/task.rules.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
@@ -59,7 +60,9 @@ function endsSilently(before: DossierRecord, { nomination, stage }: DossierRecor
     );
   // The reviewers share a returned paper dossier from its first reminder, which a day off can postpone.
   const isPostponed = state === "returned" && nomination.due !== due;
-  return hasMovedOn || isBlocked(nomination) || isMerged || isPostponed;
+  // It has been handed in, and only waits for the check of a file.
+  const isHandedIn = isWaiting(nomination.press);
+  return hasMovedOn || isHandedIn || isBlocked(nomination) || isMerged || isPostponed;
 }
 
 /** Returns a check that a person is emailed when another's act takes away their draft, returned dossier or review. */
