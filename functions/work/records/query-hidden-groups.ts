@@ -6,12 +6,9 @@ import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { type CutList, fromPage, none } from "./cut-list.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
-/** Each group costs one of the home page's requests. */
+/** Each group costs one of the home page's requests, and full queues leave it only a few rows of its 500 KB. */
 const maxGroups = 2;
 const maxRowsPerGroup = 5;
-
-/** Two such searches and the desk's queues must fit the page's 500 rows. */
-const maxSearchedArrivals = 100;
 
 const groupKey = ({ seasonId, awaited, clusterId, decisionId }: OpenCount): string =>
   `${seasonId} ${awaited} ${clusterId} ${decisionId}`;
@@ -52,8 +49,8 @@ async function queryGroup(
     return fromPage(await nominations.listByStage(seasonId, awaited, { clusterId, limit: maxRowsPerGroup }));
 
   // Those that only await a signature share this stage, and have mostly arrived earlier.
-  const arrivals = await taskSources.listDecisionArrivals(seasonId, since, maxSearchedArrivals);
-  const items = arrivals.filter((one) => one.decisionId === decisionId).slice(-maxRowsPerGroup);
+  const arrivals = await taskSources.listDecisionArrivals(seasonId, since, maxRowsPerGroup);
+  const items = arrivals.filter((one) => one.decisionId === decisionId);
   return { items, hasMore: items.length < sumCounts(group) };
 }
 
