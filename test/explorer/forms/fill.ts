@@ -92,10 +92,10 @@ function vote(
  * Corrects a nominee's votes at a conference. Guessing would seldom make all counts agree with the ranks, so only the
  * ranked keep votes, and as many as the refusal states.
  */
-function recount({ name, values, notes }: Control, { form }: Filling, isWrong: boolean): string[] {
+function recount({ name, values, error }: Control, { form }: Filling, isWrong: boolean): string[] {
   const rank = form.controls.find((one) => one.name === name.replace("agree-", "rank-"));
   if (rank?.values[0] === "none") return ["0"];
-  return isWrong ? [notes.match(/\d+/g)?.at(-1) ?? "1"] : values;
+  return isWrong ? [error.match(/\d+/g)?.at(-1) ?? "1"] : values;
 }
 
 /** Boxes that change what the form does, instead of completing it. */

@@ -12,6 +12,7 @@ export type Control = {
   readonly isOptional: boolean;
   /** Its hint and its error message. */
   readonly notes: string;
+  readonly error: string;
 };
 
 type Emphasis = "primary" | "secondary" | "danger" | "plain";
@@ -146,6 +147,7 @@ function readControls(form: HTMLElement): Control[] {
       options: [],
       isOptional: Boolean(field?.querySelector("label, legend")?.querySelector(".optional")),
       notes: field?.querySelectorAll(".field-error, .hint").map(textOf).join(" ") ?? "",
+      error: textOf(field?.querySelector(".field-error")),
     };
     controls.set(`${name} ${type}`, control);
     control.ids.push(element.id);
