@@ -51,7 +51,8 @@ export function TasksPage(props: Props) {
   const { language } = usePageContext();
   const { viewer, rows, awards, now, said, linkPath = "" } = props;
   const messages = taskMessages[language];
-  const title = rowMessages[language].count(rows.length);
+  const title =
+    rows.length === 0 && props.areRowsCut ? messages.onlyUnlisted : rowMessages[language].count(rows.length);
   const standsInUntil = viewer.seats.find(({ isStandIn }) => isStandIn)?.until;
 
   const isFirst = awards.length > 0 && rows.length === 0;

@@ -1,6 +1,7 @@
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isCountBlocked, sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { type CutList, fromPage, none } from "./cut-list.ts";
@@ -24,7 +25,8 @@ export async function queryHiddenGroups(
   queues: readonly CutList<ListedNomination>[],
 ): Promise<CutList<CutList<ListedNomination>>> {
   const listed = queues.flatMap(({ items }) => items.flatMap((one) => toOpenCount(one) ?? []));
-  const listedKeys = new Set(listed.map(groupKey));
+  // A blocked dossier brings no task for its group.
+  const listedKeys = new Set(listed.filter((count) => !isCountBlocked(count)).map(groupKey));
   const hidden = counts
     .filter((count) => seats.some((seat) => isGroupWorkOf(seat, count)))
     .filter((count) => !isProvincial(count) && !listedKeys.has(groupKey(count)))
@@ -37,21 +39,28 @@ export async function queryHiddenGroups(
 }
 
 /** `group` begins with the counter that is due first. */
-async function queryGroup(
-  { nominations, taskSources }: WorkDeps,
-  group: readonly OpenCount[],
-): Promise<CutList<ListedNomination>> {
+async function queryGroup(deps: WorkDeps, group: readonly OpenCount[]): Promise<CutList<ListedNomination>> {
   const [first] = group;
   if (!first || first.awaited === "revision") return none;
 
-  const { seasonId, awaited, clusterId, decisionId, since } = first;
+  const { seasonId, awaited, clusterId } = first;
   if (awaited !== "decision")
-    return fromPage(await nominations.listByStage(seasonId, awaited, { clusterId, limit: maxRowsPerGroup }));
+    return fromPage(await deps.nominations.listByStage(seasonId, awaited, { clusterId, limit: maxRowsPerGroup }));
 
-  // Those that only await a signature share this stage, and have mostly arrived earlier.
-  const arrivals = await taskSources.listDecisionArrivals(seasonId, since, maxRowsPerGroup);
-  const items = arrivals.filter((one) => one.decisionId === decisionId);
+  const earliest = await listUndrafted(deps, first);
+  // A draft takes the dossiers that have arrived by then, so the last day's are the likeliest to be found.
+  const last = group.reduce((latest, count) => (count.since > latest.since ? count : latest));
+  const items = earliest.length === 0 && last !== first ? await listUndrafted(deps, last) : earliest;
   return { items, hasMore: items.length < sumCounts(group) };
+}
+
+/** Those that only await a signature share the stage, and have mostly arrived earlier in the day. */
+async function listUndrafted(
+  { taskSources }: WorkDeps,
+  { seasonId, since, decisionId }: OpenCount,
+): Promise<ListedNomination[]> {
+  const arrivals = await taskSources.listDecisionArrivals(seasonId, since, maxRowsPerGroup);
+  return arrivals.filter((one) => one.decisionId === decisionId && !isBlocked(one));
 }
 
 function isGroupWorkOf({ role }: Seat, { awaited, mark, role: holderRole }: OpenCount): boolean {

@@ -73,3 +73,27 @@ it("keeps the desk's home page within its budget", async () => {
   for (const figure of ["requests", "items", "kilobytes"] as const)
     expect(reads[figure], figure).toBeLessThanOrEqual(pageReadBudget[figure]);
 });
+
+it("asks for that draft although a dossier on hold is first in the queue", async () => {
+  await deps.waitAt(199, "decision", { due: "2022-10-18T16:59:59.999Z", objected: deps.clock.now() });
+  await arriveLater(200);
+  expect(await deps.rows("desk")).toEqual([expect.stringMatching(/^Lập quyết định.*HTX Số 200/u)]);
+});
+
+it("says that more waits if it finds only a dossier on hold", async () => {
+  await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
+  await arriveLater(201, { objected: deps.clock.now() });
+  expect((await deps.home("desk")).text).toContain("chưa hiện ở đây");
+});
+
+it("asks for a later day's draft if the first day's cannot be found", async () => {
+  await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
+  deps.setNow("2022-10-12T02:00:00.000Z");
+  await arriveLater(201, { due: "2022-10-31T16:59:59.999Z" });
+  expect(await deps.rows("desk")).toEqual([expect.stringMatching(/^Lập quyết định.*ít nhất 1/u)]);
+});
+
+it("does not say that nothing waits while a dossier is not shown", async () => {
+  await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
+  expect((await deps.home("desk")).headings[0]).toBe("Có hồ sơ đang chờ");
+});
