@@ -4,6 +4,7 @@ import { pendingHeadName } from "#functions/nominations/dossier/checklist.rules.
 import { buildMailsForOfficers, buildMailsForNextWriters } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { emptyGeneratedSlots } from "#functions/nominations/letters/report-documents.rules.ts";
+import { countListDrafts } from "#functions/nominations/people-list/count-list-drafts.ts";
 import { addSharedDocuments, sharedDocumentSlots } from "#functions/nominations/people-list/people-list.rules.ts";
 import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
@@ -12,7 +13,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { ListedNomination, Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
 import { isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
-import { addSeconds, dayBefore, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
+import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import {
   abandonedDraftMail,
@@ -66,14 +67,8 @@ export async function remindOfDraft(
 
   const isPartOfList = nomination.listId !== undefined;
   return buildMails(
-    isPartOfList ? await loadListProgress(deps, nomination) : await loadDraftProgress(deps, nomination),
+    isPartOfList ? { drafts: await countListDrafts(deps, nomination) } : await loadDraftProgress(deps, nomination),
   );
-}
-
-/** Counts the drafts that are left of the people list to which a draft belongs. */
-async function loadListProgress({ nominations }: ReminderDeps, { listId, ownerId, createdAt }: Nomination) {
-  const owned = await nominations.listAllByOwner(ownerId, dayBefore(toLocalDate(createdAt)));
-  return { drafts: owned.filter((one) => one.listId === listId && one.state === "draft").length };
 }
 
 /** Tells the reviewers that a paper draft has missed the office's last day, if its writer has left. */

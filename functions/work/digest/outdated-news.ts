@@ -1,13 +1,16 @@
 import { listReadableAwardeeIds } from "#functions/decisions/awardees/own-awardees.ts";
 import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
+import { mayReadNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { movedNoticePrefix } from "#functions/nominations/dossier/notices.mails.ts";
+import { countListDrafts } from "#functions/nominations/people-list/count-list-drafts.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { canReadNomination, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
 import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Mail, MailRecord } from "#schemas/messaging/mail.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -64,17 +67,19 @@ export async function hasLastDayMoved(
   return (await registry.findSeason(seasonId))?.closes !== closes;
 }
 
-async function isNominationCurrent(
-  { nominations }: NewsDeps,
-  viewer: Viewer,
-  id: string,
-  mail: Mail,
-): Promise<boolean> {
-  const nomination = await nominations.find(id);
+async function isNominationCurrent(deps: NewsDeps, viewer: Viewer, id: string, mail: Mail): Promise<boolean> {
+  const nomination = await deps.nominations.find(id);
   if (!nomination) return true;
 
-  const isAnswered = mail.kind === "draft-reminder" && nomination.state !== "draft";
-  return canReadNomination(viewer, nomination) && !isOverturned(mail, nomination) && !isAnswered;
+  if (isOverturned(mail, nomination)) return false;
+  if (mail.kind === "draft-reminder" && !(await hasDraftLeft(deps, nomination))) return false;
+  return mayReadNomination(deps, viewer, nomination);
+}
+
+/** A people list's reminder names one of its dossiers, but is about all of them. */
+async function hasDraftLeft(deps: NewsDeps, nomination: Nomination): Promise<boolean> {
+  if (nomination.state === "draft") return true;
+  return nomination.listId !== undefined && (await countListDrafts(deps, nomination)) > 0;
 }
 
 /** A former reviewer may still read her own unit's dossier, but not the register. */

@@ -3,6 +3,7 @@ import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/m
 import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
 import { findButtonPath } from "#functions/work/digest/stored-notice.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -98,4 +99,25 @@ it("tells an officer of another unit nothing whose page would refuse her", async
   const told = held.filter((record) => record.waiting.mayWait && !outdated.includes(record));
   const publicPage = /^\/($|verify\/|receipts\?)/u;
   expect(told.map(({ waiting }) => findButtonPath(waiting)).filter((path) => !publicPage.test(path))).toEqual([]);
+});
+
+it("tells the reviewer of a merged alliance of her former province's awards", async () => {
+  const deps = await startWith(dossiers.awarded);
+  const former = await deps.registry.findOrganisation(aDraft().allianceId);
+  const merged = { ...former, id: "lien-minh-hop-nhat", province: "Hợp Nhất", predecessors: [former.id] };
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [merged] }));
+  const reviewer = { person: signedInAs("lan").person, seats: [{ role: "reviewer", organisationId: merged.id }] };
+
+  const held = [buildPendingMailRecord(notices["province awarded"], now)];
+  expect(await selectOutdatedNews(deps, reviewer, held)).toEqual([]);
+});
+
+it.each([
+  ["a draft", {}, true],
+  ["answered too", dossiers.awarded, false],
+])("reminds of a people list whose first dossier is withdrawn, and whose second is %s", async (_, second, expected) => {
+  const listId = anId("l", 1);
+  const deps = await startWith({ listId, state: "closed", ending: "withdrawn" });
+  await deps.nominations.save({ after: aDraft({ id: anId("n", 2), listId, ...second }), events: [] });
+  expect(await isTold(deps, "hoa", notices["draft list"])).toBe(expected);
 });
