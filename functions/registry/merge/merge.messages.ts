@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { noApproverMessages } from "#functions/registry/second-approval/no-approver.messages.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 
 export const mergeMessages = defineMessages({
@@ -65,7 +66,7 @@ export const mergeMessages = defineMessages({
       merge: "Sáp nhập",
       edit: "Sửa lại",
       alone: "Không còn ai có thể đồng ý",
-      aloneNext: `Cần một quản trị khác, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
+      aloneNext: `Cần một quản trị khác, Chủ tịch hoặc Chủ tịch Hội đồng. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. ${noApproverMessages.vi.askOperator}. Chưa có gì thay đổi.`,
     },
     errors: {
       members: "Chọn ít nhất hai liên minh",
@@ -146,7 +147,7 @@ export const mergeMessages = defineMessages({
       merge: "Merge the alliances",
       edit: "Change something",
       alone: "No one is available to agree",
-      aloneNext: `Another administrator, the chairman or the chair of the council must agree. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. Nothing has changed.`,
+      aloneNext: `Another administrator, the chairman or the chair of the council must agree. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. ${noApproverMessages.en.askOperator}. Nothing has changed.`,
     },
     errors: {
       members: "Choose at least two alliances",

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { noApproverMessages } from "#functions/registry/second-approval/no-approver.messages.ts";
 
 /** Messages for the page that assigns a role without replacing a current holder. */
 export const appointMessages = defineMessages({
@@ -26,8 +27,7 @@ export const appointMessages = defineMessages({
       reason: "Ghi lý do, tối đa 500 ký tự: vai trò này cần một người thứ hai đồng ý, và người đó đọc lý do",
       held: "Mỗi Liên minh có một phiếu trong cụm, và đã có người giữ. Hãy mở “Thiết lập”, tìm người đó và bấm “Bàn giao”",
       isAdministrator: "Người này đã là quản trị",
-      nobody:
-        "Chưa có người thứ hai nào được phép đồng ý: người nhận không tự đồng ý được, và ai mới nhận vai trò thì sau 30 ngày mới được. Hãy chọn người khác hoặc thử lại sau",
+      nobody: `Chưa có người thứ hai nào được phép đồng ý: người nhận không tự đồng ý được, và ai mới nhận vai trò thì sau 30 ngày mới được. Hãy chọn người khác hoặc thử lại sau. ${noApproverMessages.vi.askOperator}`,
     },
   },
   en: {
@@ -54,8 +54,7 @@ export const appointMessages = defineMessages({
       reason: "Enter a reason of at most 500 characters: a second person must agree to this role and will read it",
       held: "An alliance has one vote in its cluster, and that role is already held. Open “Settings”, find the holder and press “Hand over”",
       isAdministrator: "This person is already an administrator",
-      nobody:
-        "No second person can agree yet: the appointee cannot, and new role holders can only after 30 days. Choose someone else, or try again later",
+      nobody: `No second person can agree yet: the appointee cannot, and new role holders can only after 30 days. Choose someone else, or try again later. ${noApproverMessages.en.askOperator}`,
     },
   },
 });

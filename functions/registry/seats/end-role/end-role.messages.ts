@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { noApproverMessages } from "#functions/registry/second-approval/no-approver.messages.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 
@@ -27,7 +28,7 @@ export const endRoleMessages = defineMessages({
     nobody: "Chưa có ai giữ vai trò này",
     nobodyNext: "Không có gì để kết thúc.",
     alone: "Không còn ai có thể đồng ý",
-    aloneNext: `Cần một người thứ hai đồng ý, mà ngoài ông/bà chưa ai có quyền đó. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. Chưa có gì thay đổi.`,
+    aloneNext: `Cần một người thứ hai đồng ý, mà ngoài ông/bà chưa ai có quyền đó. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được; khi đó xin gửi lại. ${noApproverMessages.vi.askOperator}. Chưa có gì thay đổi.`,
     last: "Đây là quản trị cuối cùng",
     lastNext:
       "Nếu thôi, sẽ không còn ai quản trị được hệ thống, tính cả những người đã có ngày thôi hoặc đang được đề nghị thôi. Xin ghi thêm một quản trị, hoặc bàn giao.",
@@ -86,7 +87,7 @@ export const endRoleMessages = defineMessages({
     nobody: "No one holds this role",
     nobodyNext: "There is nothing to end.",
     alone: "No one is available to agree",
-    aloneNext: `A second person must agree, and no one else is eligible yet. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. Nothing has changed.`,
+    aloneNext: `A second person must agree, and no one else is eligible yet. People whom you appointed may answer after ${seatRules.coolingOffDays} days; send the proposal again then. ${noApproverMessages.en.askOperator}. Nothing has changed.`,
     last: "This is the last administrator",
     lastNext:
       "No one could administer the system afterwards, counting endings that are scheduled or await approval. Add another administrator, or hand over.",

@@ -260,6 +260,12 @@ describe("a role that needs a second approval", () => {
     expect((await readUnsaved(appointChairman)).text).toContain("Chưa có người thứ hai");
   });
 
+  it("sends an administrator who is alone to the operator", async () => {
+    await start();
+    await vacateSeats(deps, "chairman", "council-chair", "desk");
+    expect((await readUnsaved(appointChairman)).text).toContain("nhờ người vận hành");
+  });
+
   it("takes no address if nobody can approve the hand-over", async () => {
     await start();
     await vacateSeats(deps, "chairman", "council-chair", "desk");
