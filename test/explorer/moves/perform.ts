@@ -5,6 +5,7 @@ import { checkLists } from "../invariants/counts.ts";
 import { checkHome, checkTaskPage } from "../invariants/offers.ts";
 import { desk } from "../plan/scenes.ts";
 import { describePerson, findByAddress, findPerson, seatHolders } from "../world/directory.ts";
+import { buildAdministratorFile } from "../world/registry.ts";
 import { needsLink } from "../world/routes.ts";
 import { correctAnswer } from "./answers.ts";
 import { submitAtClosing } from "./closing-night.ts";
@@ -44,6 +45,10 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return wait(play, move.hours);
     case "switch-seal-mode":
       play.world.tell(`Restart the host with SEAL_MODE=${await play.world.switchSealMode()}`);
+      return;
+    case "load-administrator":
+      play.world.tell("The operator loads a registry file with another administrator");
+      await play.world.host.invoke("LoadRegistry", buildAdministratorFile(play.world.today()));
       return;
     case "file-paper":
       return filePaper(play, move.decision);

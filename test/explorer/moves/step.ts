@@ -50,6 +50,7 @@ const Action = z.discriminatedUnion("move", [
   z.object({ move: z.literal("send-tab"), tab: z.string() }),
   z.object({ move: z.literal("wait"), hours: z.number().positive().max(2400) }),
   z.object({ move: z.literal("switch-seal-mode") }),
+  z.object({ move: z.literal("load-administrator") }),
   z.object({ move: z.literal("file-paper"), decision: z.string() }),
   z.object({ move: z.literal("replace-paper") }),
   z.object({ move: z.literal("correct-answer") }),

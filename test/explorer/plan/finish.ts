@@ -5,13 +5,13 @@ import { checkFinished, hasNoBlocLeft, listUnfinished, listWithoutBloc } from ".
 import { watchLapses } from "../invariants/lapses.ts";
 import { checkOpenQuestions } from "../invariants/requests.ts";
 import { openHome, standingKinds } from "../moves/home.ts";
-import { isStalled } from "../moves/remedies.ts";
 import type { Intent, Move } from "../moves/step.ts";
 import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
 import { visit } from "./scenes.ts";
 import { isFutileDraft, loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
+import { askOperator, meetInSmallClusters, remedyStalls } from "./stalls.ts";
 import { listWaiting } from "./waiting.ts";
 
 /** Far fewer than the 200 working days after which an unanswered stage lapses. */
@@ -51,6 +51,7 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
     const before = describeProgress(world, waitingIds);
     yield* doTasks(world, { chooser, round, idleRounds }, ballots);
     if (idleRounds > 0 && idleRounds % 2 === 0) yield* remedyStalls(world);
+    if (idleRounds > 2) yield* askOperator(world);
     if (idleRounds > 4) yield* meetInSmallClusters(world);
     // Some people have no account, and so no home page.
     const accounts = new Set([...seatHolders(world).map(({ email }) => email), world.setbacks.gone?.email]);
@@ -131,36 +132,6 @@ async function* doTasks(
       const goal = mayMeet && round % 2 === 1 ? "/meetings/new" : goals[kind];
       yield { ...task, ...(goal !== undefined && { goal }), ...(kind === "hold" && { toward: listHoldPaths(world) }) };
     }
-  }
-}
-
-/** Once the tasks bring no progress, the desk and an administrator open each stalled dossier. */
-function* remedyStalls(world: World): Generator<Move> {
-  const present = currentRoles(world).filter(({ personId }) => personId !== world.setbacks.gone?.id);
-  const people = ["administrator", "desk"].flatMap((wanted) => present.find(({ role }) => role === wanted) ?? []);
-  // One remedy helps all that wait for the same seat for the same reason.
-  const causes = Map.groupBy(
-    world.records.all("stall").flatMap(({ stall }) => (stall && isStalled({ world }, stall.nominationId) ? stall : [])),
-    ({ kind, nominationId }) => JSON.stringify([kind, world.records.find("nomination", nominationId)?.holder]),
-  );
-  for (const [first] of causes.values())
-    for (const { personId } of people) yield { move: "remedy", who: personId, nomination: first!.nominationId };
-}
-
-/** If no alliance could be added, a dossier's trace advises asking the cluster's leader for a meeting. */
-function* meetInSmallClusters(world: World): Generator<Move> {
-  const { records } = world;
-  const stalled = records
-    .all("stall")
-    .flatMap(({ stall }) => (stall?.kind === "recusals" || stall?.kind === "voters" ? stall.nominationId : []))
-    .filter((id) => isStalled({ world }, id))
-    .map((id) => records.find("nomination", id)!);
-
-  const byForm = Map.groupBy(stalled, ({ seasonId, clusterId }) => `season=${seasonId}&cluster=${clusterId}`);
-  for (const [query, [first]] of byForm) {
-    const holder = first!.holder;
-    if (holder?.role !== "cluster-voter") continue;
-    yield visit(`cluster-voter@${holder.organisationId}`, `/meetings/new?${query}`);
   }
 }
 

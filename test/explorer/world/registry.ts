@@ -95,7 +95,10 @@ function withSecondSeason(demo: { seasons: { id: string; awards: string[] }[] },
 /** A run that starts in December also submits dossiers in the next year. */
 const closingDay = (year: number) => (year === demoYear ? `${year}-12-31` : `${year + 1}-02-28`);
 
-const seatsOf = (seats: readonly (readonly string[])[]) => ({
+export const buildAdministratorFile = (today: string): object =>
+  seatsOf([["administrator", national, "Tiếp Sức"]], today);
+
+const seatsOf = (seats: readonly (readonly string[])[], firstDay = from) => ({
   people: seats.map(([, , name = ""]) => ({
     id: `p-${toSlug(name)}`,
     name: `Lê Thị ${name}`,
@@ -105,7 +108,7 @@ const seatsOf = (seats: readonly (readonly string[])[]) => ({
     role,
     organisationId,
     personId: `p-${toSlug(name)}`,
-    from,
+    from: firstDay,
   })),
 });
 
