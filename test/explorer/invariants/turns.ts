@@ -93,12 +93,21 @@ async function compare(
 }
 
 /** A province's own server fills the national seats, so its pages name its alliance. The API names the seat's owner. */
-function readApiTurnAsPagesNameIt({ traits }: World, answer: NominationResponse): StatedTurn {
+function readApiTurnAsPagesNameIt(world: World, answer: NominationResponse): StatedTurn {
   const stated = readApiTurn(answer);
-  if (!traits.includes("two-people") || answer.holder?.organisation.id !== nationalAllianceId) return stated;
+  const own = findOwnAlliance(world);
+  if (!own || answer.holder?.organisation.id !== nationalAllianceId) return stated;
 
-  const { name } = OwnAlliance.parse(JSON.parse(readOwnAlliance({ PROVINCE: ownProvince })));
-  return { ...stated, organisation: name };
+  return { ...stated, organisation: own.name };
+}
+
+/** An administrator's choice overrides the host's setting. */
+function findOwnAlliance({ records, traits }: World): OwnAlliance | undefined {
+  const [chosen] = records.all("ownAlliance");
+  if (chosen) return chosen.alliance;
+  if (!traits.includes("two-people")) return undefined;
+
+  return OwnAlliance.parse(JSON.parse(readOwnAlliance({ PROVINCE: ownProvince })));
 }
 
 /** No page prints the role, so the registry says whether the named people have it. */

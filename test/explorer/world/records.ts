@@ -17,6 +17,7 @@ import type { Stall, StageRecord } from "#schemas/nominations/stage.ts";
 import type { EnteredCalendar } from "#schemas/registry/calendar.ts";
 import type * as registry from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -36,6 +37,8 @@ export type Stored = {
   nomination: Nomination;
   opinion: WrittenOpinion;
   organisation: registry.Organisation;
+  /** Absent until an administrator has chosen a province or the whole country. */
+  ownAlliance: { alliance?: OwnAlliance };
   pastAward: registry.PastAward;
   person: registry.Person;
   proposal: Proposal;
@@ -67,6 +70,7 @@ const keyPatterns: Record<Kind, RegExp> = {
   nomination: /^NOMINATION#\S+ NOMINATION$/,
   opinion: / \S*OPINION#/,
   organisation: /^ORG#\S+ ORG$/,
+  ownAlliance: /^OWN-ALLIANCE /,
   part: /^SESSION#\S+ SESSION#/,
   pastAward: /^ORG#\S+ AWARD#/,
   person: /^PERSON#\S+ PERSON$/,
