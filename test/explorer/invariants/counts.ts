@@ -8,6 +8,7 @@ import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { type Page, textOf } from "../forms/page.ts";
 import { pressButton, type Task } from "../moves/home.ts";
 import type { Browser } from "../world/browser.ts";
+import { findOwnAlliance } from "../world/own-alliance.ts";
 import type { World } from "../world/world.ts";
 
 /** Runs after every action, before a sweep could correct a counter. */
@@ -36,19 +37,21 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
   const all = world.records.all("nomination");
   if (seats.some(({ role }) => role === "desk")) {
     const { main } = await browser.open("/desk");
+    // Only a server for one province shows the provinces' own seasons on its board.
+    const onBoard = findOwnAlliance(world) ? all : all.filter((one) => !isProvincial(one));
     for (const figure of main.querySelectorAll(".pipeline b")) {
       const stage = figure.nextElementSibling?.getAttribute("href")?.split("=")[1];
-      const { length } = all.filter((one) => !isProvincial(one) && stageOf(one) === stage);
+      const { length } = onBoard.filter((one) => stageOf(one) === stage);
       if (Number(textOf(figure)) !== length)
         world.fail("counts are true", "board", `The board shows ${textOf(figure)} at ${stage}, where ${length} wait`);
     }
-    checkNamedBoard(world, main, all);
+    checkNamedBoard(world, main, onBoard);
     for (const link of main.querySelectorAll('.holders h3 a[href*="holder=reviewer"]')) {
       const organisationId = link.getAttribute("href")!.split("%40")[1];
       const shown = Number(/(\d+) quá hạn/u.exec(textOf(link.parentNode))?.[1] ?? 0);
-      const { length } = all
+      const { length } = onBoard
         .flatMap((one) => toOpenCount(one) ?? [])
-        .filter((one) => !isProvincial(one) && one.role === "reviewer" && one.placeId === organisationId)
+        .filter((one) => one.role === "reviewer" && one.placeId === organisationId)
         .filter(({ due = today }) => due < today);
       if (shown !== length)
         world.fail("counts are true", "board", `The board shows ${shown} late at ${organisationId}, not ${length}`);
@@ -65,11 +68,11 @@ export async function checkLists(world: World, browser: Browser, tasks: readonly
   if (link) await checkQueue(world, browser, await browser.open(link));
 }
 
-/** A small board names every open national nomination, and calls none on hold on time. */
-function checkNamedBoard(world: World, main: Page["main"], all: readonly Nomination[]) {
+/** A small board names each of its open nominations, and calls none on hold on time. */
+function checkNamedBoard(world: World, main: Page["main"], onBoard: readonly Nomination[]) {
   if (!main.querySelector(".named")) return;
 
-  for (const nomination of all.filter((one) => !isProvincial(one) && toOpenCount(one))) {
+  for (const nomination of onBoard.filter((one) => toOpenCount(one))) {
     const link = `th a[href$="${nomination.id}"]`;
     if (!main.querySelector(`.named ${link}`))
       world.fail("counts are true", "board", `The board lacks ${nomination.id}`);

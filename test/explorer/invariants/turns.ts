@@ -1,11 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { NominationResponse } from "#functions/api/nomination-response.ts";
-import { readOwnAlliance } from "#infra/local/host/own-alliance.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
-import { OwnAlliance } from "#schemas/runtime/env.ts";
 import { administratorSeat, seatKey } from "#schemas/work/obligation.ts";
 import {
   readApiTurn,
@@ -17,7 +15,7 @@ import {
 import type { Page } from "../forms/page.ts";
 import type { Browser } from "../world/browser.ts";
 import { findPerson, currentRoles } from "../world/directory.ts";
-import { ownProvince } from "../world/registry.ts";
+import { findOwnAlliance } from "../world/own-alliance.ts";
 import type { World } from "../world/world.ts";
 import { checkNamedTasks, listInterruptions } from "./named-tasks.ts";
 
@@ -99,15 +97,6 @@ function readApiTurnAsPagesNameIt(world: World, answer: NominationResponse): Sta
   if (!own || answer.holder?.organisation.id !== nationalAllianceId) return stated;
 
   return { ...stated, organisation: own.name };
-}
-
-/** An administrator's choice overrides the host's setting. */
-function findOwnAlliance({ records, traits }: World): OwnAlliance | undefined {
-  const [chosen] = records.all("ownAlliance");
-  if (chosen) return chosen.alliance;
-  if (!traits.includes("two-people")) return undefined;
-
-  return OwnAlliance.parse(JSON.parse(readOwnAlliance({ PROVINCE: ownProvince })));
 }
 
 /** No page prints the role, so the registry says whether the named people have it. */
