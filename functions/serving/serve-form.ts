@@ -41,7 +41,7 @@ type FormSpec<F extends Fields> = FormView<NoInfer<F>> & {
  * 422 for errors and 409 for a concurrent edit.
  *
  * - A handler with several actions chooses the action first, and calls `serveForm` for the one that
- *   has typed input, as name-deputy.ts does.
+ *   has typed input, as name-deputy.handler.ts does.
  * - A handler that saves incomplete input, or reports a changed record before any field error,
  *   calls the definition's `blank`, `edit` and `parse` itself.
  */

@@ -45,7 +45,7 @@ describe("project structure", () => {
 
   it("names source files in kebab case", () => {
     const misnamed = sources.filter((path) => {
-      const name = basename(path).replace(/(\.(rules|page|messages|mails|d))?\.tsx?$/u, "");
+      const name = basename(path).replace(/(\.(handler|rules|page|messages|mails|d))?\.tsx?$/u, "");
       return !/^[a-z0-9]+(-[a-z0-9]+)*$/u.test(name);
     });
     expect(misnamed).toEqual([]);
@@ -90,14 +90,14 @@ describe("project structure", () => {
   it.each(specs.flatMap(([name, { entry }]) => (entry ? [{ name, entry }] : [])))(
     "names the step $name after its file",
     ({ name, entry }) => {
-      expect(basename(entry, ".ts")).toBe(toKebabCase(name));
+      expect(basename(entry, ".handler.ts")).toBe(toKebabCase(name));
     },
   );
 
   it.each([...handlers])("names the handler of %s after its file", (path) => {
     const source = readFileSync(join(root, path), "utf8");
     expect(source).toMatch(/export const handler\b/u);
-    if (source.includes("name: ")) expect(source).toContain(`name: "${basename(path, ".ts")}"`);
+    if (source.includes("name: ")) expect(source).toContain(`name: "${basename(path, ".handler.ts")}"`);
   });
 
   it("gives no two handlers the same name in the log", () => {
@@ -106,10 +106,9 @@ describe("project structure", () => {
   });
 
   it("lists every handler in the manifest", () => {
-    const unlisted = sources.filter(
-      (path) => /^export const handler\b/mu.test(readFileSync(join(root, path), "utf8")) && !handlers.has(path),
-    );
-    expect(unlisted).toEqual([]);
+    const isHandler = (path: string) =>
+      path.endsWith(".handler.ts") || /^export const handler\b/mu.test(readFileSync(join(root, path), "utf8"));
+    expect(sources.filter((path) => isHandler(path) && !handlers.has(path))).toEqual([]);
   });
 
   it("lets the state machines call exactly the manifest's tasks", () => {

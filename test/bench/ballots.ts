@@ -1,5 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import { tallySession } from "#functions/votes/results/tally-session.ts";
+import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
 import { seedNominationAtCouncil } from "#test/functions/audit/new-nomination.ts";
 import { startEmbeddedStores, stopIdleStores } from "#test/support/embedded-stores.ts";
 import { realStores } from "#test/support/stored-fixture.ts";

@@ -2,7 +2,7 @@
 
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { decideTie } from "#functions/votes/tie/decide-tie.ts";
+import { decideTie } from "#functions/votes/tie/decide-tie.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { startSessionWorkflow } from "#test/functions/votes/session-machine.ts";
 import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";

@@ -3,8 +3,6 @@
  * `npm run imports` prints the comment of each rule that is broken.
  */
 
-import { manifest } from "../../functions/manifest.ts";
-
 const forbid = (name, comment, from, to) => ({ name, comment, severity: "error", from, to });
 const allowOnly = (name, comment, path, allowed) => forbid(name, comment, { path }, { pathNot: allowed });
 const packages = (...names) => names.map((name) => `(^|/)node_modules/${name}(/|$)`);
@@ -45,9 +43,6 @@ const readers = [
 ];
 const ordered = [...subjects, ...readers];
 const inFolders = (folders) => `^functions/(${folders.join("|")})/`;
-const handlerFiles = Object.values(manifest)
-  .flatMap(({ entry, routes = {} }) => entry ?? Object.values(routes))
-  .map((path) => `^${RegExp.escape(path)}$`);
 
 export default {
   forbidden: [
@@ -99,9 +94,9 @@ export default {
     ),
     forbid(
       "handlers-are-entry-points",
-      "Only tests import a file that exports a handler. Move what you need to a file of its own.",
+      "Only tests import a .handler.ts file. Move what you need to a file of its own.",
       { pathNot: "^test/" },
-      { path: handlerFiles },
+      { path: "\\.handler\\.ts$" },
     ),
     forbid(
       "lifecycle-owns-the-writes",

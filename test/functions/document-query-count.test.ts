@@ -2,14 +2,14 @@
 
 import { afterAll, beforeAll, it } from "vitest";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
-import { downloadRegistered } from "#functions/campaigns/register/download-registered.ts";
-import { printCertificates } from "#functions/decisions/certificates/print-certificates.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showDraft } from "#functions/decisions/sign/show-draft.ts";
-import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
+import { downloadRegistered } from "#functions/campaigns/register/download-registered.handler.ts";
+import { printCertificates } from "#functions/decisions/certificates/print-certificates.handler.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showDraft } from "#functions/decisions/sign/show-draft.handler.ts";
+import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.handler.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aNominationInStage, stageRecordFor } from "#test/support/a-nomination.ts";

@@ -1,13 +1,13 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, it } from "vitest";
-import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

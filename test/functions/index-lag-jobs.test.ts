@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { describe, expect, it, onTestFinished } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import type { Checkpoint } from "#schemas/audit/checkpoint.ts";

@@ -1,17 +1,17 @@
 // @module-tag premerge
 
 import { describe, expect, it, onTestFinished } from "vitest";
-import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
-import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
-import { showHome } from "#functions/home/show-home.ts";
+import { draftDecision } from "#functions/decisions/draft/draft-decision.handler.ts";
+import { listDecisions } from "#functions/decisions/draft/list-decisions.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { editBloc } from "#functions/registry/blocs/edit-bloc.ts";
-import { showBlocs } from "#functions/registry/blocs/show-blocs.ts";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
-import { openSeason } from "#functions/seasons/open-season.ts";
+import { editBloc } from "#functions/registry/blocs/edit-bloc.handler.ts";
+import { showBlocs } from "#functions/registry/blocs/show-blocs.handler.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
+import { openSeason } from "#functions/seasons/open-season.handler.ts";
 import { httpHandler } from "#functions/serving/http/http-handler.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { anHttpEvent, lambdaContext } from "#test/functions/platform/an-http-event.ts";

@@ -3,9 +3,9 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
 import { listSessionsOfSeat } from "#functions/votes/seats/sessions-of-seat.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

@@ -1,5 +1,5 @@
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
-import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { konTumAlliance, visitProvince } from "./one-province.ts";
 import type { StoredFixture } from "./stored-fixture.ts";

@@ -1,11 +1,11 @@
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { determineNextHolder } from "#functions/nominations/stages/next-holder.ts";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
-import { announceResult } from "#functions/votes/results/announce-result.ts";
-import { tallySession } from "#functions/votes/results/tally-session.ts";
-import { inviteVoters } from "#functions/votes/session/open/invite-voters.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
+import { announceResult } from "#functions/votes/results/announce-result.handler.ts";
+import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
+import { inviteVoters } from "#functions/votes/session/open/invite-voters.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { indexPartitions } from "#functions/adapters/dynamodb/index-partitions.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { followUpDelaySeconds } from "#functions/jobs/finish-follow-ups.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

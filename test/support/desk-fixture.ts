@@ -1,4 +1,4 @@
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -202,7 +202,7 @@ describe("a task", () => {
     const { state: stateName, file } = namesOfTask(task);
     // The stages share one step, and each has its own name.
     if (task !== "OpenStage") expect(state).toBe(stateName);
-    expect(spec?.entry).toMatch(new RegExp(`/${file}\\.ts$`, "u"));
+    expect(spec?.entry).toMatch(new RegExp(`/${file}\\.handler\\.ts$`, "u"));
     const entry = new URL(spec?.entry ?? "", root);
     expect(existsSync(entry), `${spec?.entry ?? task} is not there`).toBe(true);
     expect(readFileSync(entry, "utf8")).toContain(`name: "${file}"`);

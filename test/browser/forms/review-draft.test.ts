@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { expect, inject, it, onTestFinished } from "vitest";
-import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
+import { reviewTable } from "#functions/nominations/review/list/review-list.handler.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { individualSlots } from "#schemas/catalogue/awards/define-award.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";

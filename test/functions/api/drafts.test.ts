@@ -2,14 +2,14 @@
 
 import { describe, expect, it } from "vitest";
 import { maxBodyBytes } from "#functions/api/operation.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { collectFiles } from "#functions/tracking/draft/collect-files.handler.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { individualSlots } from "#schemas/catalogue/awards/define-award.ts";
 import { buildUploadKey } from "#schemas/files/upload-key.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { submitWaiting } from "#functions/jobs/submit-waiting.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
 import { cancelSubmitAttempt } from "#functions/nominations/submit/waiting-attempt.ts";
 import { individualSlots } from "#schemas/catalogue/awards/define-award.ts";

@@ -5,7 +5,7 @@ import { DecisionsResponse, listDecisions } from "#functions/api/list-decisions.
 import { listNominations } from "#functions/api/list-nominations.ts";
 import { NominationsResponse } from "#functions/api/nomination-response.ts";
 import type { Operation } from "#functions/api/operation.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aDraft, aNominationInStage } from "#test/support/a-nomination.ts";

@@ -1,7 +1,7 @@
 import { onTestFinished } from "vitest";
-import { listDraftOperations } from "#functions/api/drafts/handle-draft-request.ts";
+import { listDraftOperations } from "#functions/api/drafts/handle-draft-request.handler.ts";
 import { loadKeyCaller } from "#functions/api/keys/load-key-caller.ts";
-import { manageApiKeys } from "#functions/api/keys/manage-api-keys.ts";
+import { manageApiKeys } from "#functions/api/keys/manage-api-keys.handler.ts";
 import type { Caller } from "#functions/api/operation.ts";
 import { handleApiRequest } from "#functions/api/serve-operations.ts";
 import { apiSecretPattern } from "#schemas/auth/api-key.ts";

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { buildAwardKey, buildPastAwardWrite } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
-import { showAwards } from "#functions/decisions/unit-awards/show-awards.ts";
+import { showAwards } from "#functions/decisions/unit-awards/show-awards.handler.ts";
 import { loadDecisionVerification } from "#functions/decisions/verify/verification.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";

@@ -11,9 +11,9 @@ import {
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { boxKeys } from "#functions/adapters/dynamodb/ballots/ballot-table.ts";
 import { sha256Hex, keys } from "#functions/adapters/dynamodb/keys.ts";
-import { checkpointRecords } from "#functions/audit/seal-records.ts";
+import { checkpointRecords } from "#functions/audit/seal-records.handler.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
-import { tallySession } from "#functions/votes/results/tally-session.ts";
+import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { SignedCheckpoint } from "#schemas/audit/checkpoint.ts";
 import { canonicalJson, chainEntries, genesisHash } from "#schemas/values/audit-chain.ts";

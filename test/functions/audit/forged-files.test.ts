@@ -9,7 +9,7 @@ import { drawDecision } from "#functions/adapters/pdf/draw-decision.ts";
 import { verifyPdfSignature } from "#functions/adapters/signature/check-signature.ts";
 import { signPdf } from "#functions/adapters/signature/kms-decision-signer.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { createInMemorySigner } from "#test/functions/adapters/pdf/in-memory-signer.ts";
 import { aPageRequest } from "#test/support/a-request.ts";

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { sha256Hex, keys } from "#functions/adapters/dynamodb/keys.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { aPageRequest } from "#test/support/a-request.ts";

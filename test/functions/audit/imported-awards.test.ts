@@ -7,7 +7,7 @@ import type { ItemKey } from "#functions/adapters/dynamodb/keys.ts";
 import { buildAwardKey, buildPastAwardWrite } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
-import { showAwards } from "#functions/decisions/unit-awards/show-awards.ts";
+import { showAwards } from "#functions/decisions/unit-awards/show-awards.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";

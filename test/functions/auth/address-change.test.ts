@@ -2,8 +2,8 @@
 
 import { afterEach, describe, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
-import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
+import { enterCode } from "#functions/auth/sign-in/enter-code.handler.ts";
+import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
 import { signInCodeMail } from "#functions/auth/sign-in/sign-in.mails.ts";
 import { redeemVerificationCode, sendVerificationCode } from "#functions/auth/verify-email.ts";
 import { followUpOnCorrection, saveCorrection } from "#functions/registry/people/correct-record.ts";

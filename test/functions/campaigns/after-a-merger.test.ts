@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { mergeAlliances } from "#functions/registry/merge/merge-alliances.handler.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

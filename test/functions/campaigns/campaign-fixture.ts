@@ -1,6 +1,6 @@
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
-import { registerByLink } from "#functions/campaigns/register/register-by-link.ts";
-import { registerUnit } from "#functions/campaigns/register/register-unit.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
+import { registerByLink } from "#functions/campaigns/register/register-by-link.handler.ts";
+import { registerUnit } from "#functions/campaigns/register/register-unit.handler.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

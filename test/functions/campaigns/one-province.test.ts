@@ -2,13 +2,13 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { admitLate } from "#functions/campaigns/late/admit-late.ts";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
+import { admitLate } from "#functions/campaigns/late/admit-late.handler.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
 import { listPledgeInvitees } from "#functions/campaigns/pledge-invitations.ts";
-import { registerUnit } from "#functions/campaigns/register/register-unit.ts";
+import { registerUnit } from "#functions/campaigns/register/register-unit.handler.ts";
 import { buildRegistrationsWorkbook } from "#functions/campaigns/register/registered-workbook.rules.ts";
-import { showRegistered } from "#functions/campaigns/register/show-registered.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
+import { showRegistered } from "#functions/campaigns/register/show-registered.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registryWithoutClusters, visitNational, visitProvince } from "#test/support/one-province.ts";

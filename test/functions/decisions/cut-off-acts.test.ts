@@ -3,12 +3,12 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
+import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
 import { claimNomination } from "#functions/decisions/draft/claim-nomination.ts";
-import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
+import { draftDecision } from "#functions/decisions/draft/draft-decision.handler.ts";
 import { closeAsRefused } from "#functions/decisions/record/close-as-refused.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { finishSeatChange } from "#functions/registry/seats/finish-seat-change.ts";
 import { followUpOnHandOver } from "#functions/registry/seats/hand-over/hand-over-seat.ts";

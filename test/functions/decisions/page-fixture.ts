@@ -1,10 +1,10 @@
 import { parse } from "node-html-parser";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aPageRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anApproval, decisionFixture } from "./decision-fixture.ts";

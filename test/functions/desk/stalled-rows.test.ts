@@ -2,12 +2,12 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
 import { sendReminders } from "#functions/desk/actions/remind.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aProvincialSeason, provincialRegistry } from "#test/support/a-provincial-season.ts";

@@ -1,13 +1,13 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { enterAward } from "#functions/earlier-awards/enter-award.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
 import { addCheckedFile } from "#functions/nominations/documents/files.rules.ts";
 import { listDeclaredAwards } from "#functions/nominations/eligibility/declared-awards.rules.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
-import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.ts";
+import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.handler.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -3,12 +3,12 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
-import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { listEarlierAwardsToConfirm } from "#functions/earlier-awards/earlier-awards-to-confirm.ts";
-import { enterAward } from "#functions/earlier-awards/enter-award.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { loadEntry } from "#functions/earlier-awards/load-entries.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { addToEarlierAward } from "#functions/nominations/documents/earlier-award-scan.ts";
 import { checkEligibility } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
-import { showHelp } from "#functions/help/show-help.ts";
+import { showHelp } from "#functions/help/show-help.handler.ts";
 import { assetContents } from "#functions/platform/assets/contents.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { konTumAlliance } from "#test/support/one-province.ts";

@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { expect, it } from "vitest";
-import { showHelp } from "#functions/help/show-help.ts";
+import { showHelp } from "#functions/help/show-help.handler.ts";
 import { helpRoleFor } from "#functions/platform/site/navigation.rules.ts";
 import { konTumAlliance, visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";

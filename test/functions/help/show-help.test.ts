@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { describe, expect, it } from "vitest";
-import { showHelp } from "#functions/help/show-help.ts";
+import { showHelp } from "#functions/help/show-help.handler.ts";
 import { helpRoleFor, helpRoles } from "#functions/platform/site/navigation.rules.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

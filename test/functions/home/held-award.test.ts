@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

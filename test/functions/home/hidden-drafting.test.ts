@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { aPageRequest } from "#test/support/a-request.ts";

@@ -2,8 +2,8 @@
 
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";

@@ -1,5 +1,5 @@
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
-import { showHome } from "#functions/home/show-home.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Amendment } from "#schemas/decision.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { expect, it, onTestFinished } from "vitest";
-import { watchOperation } from "#functions/jobs/watch-operation.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";
 import { homeFixture } from "./home-fixture.ts";
 

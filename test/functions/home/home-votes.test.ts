@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
-import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.ts";
-import { resendBallotLink } from "#functions/votes/session/manage/resend-ballot-link.ts";
-import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
+import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.handler.ts";
+import { resendBallotLink } from "#functions/votes/session/manage/resend-ballot-link.handler.ts";
+import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { startSessionWorkflow } from "#test/functions/votes/session-machine.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";

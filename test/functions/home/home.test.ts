@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
-import { resendOwnLinks } from "#functions/home/resend-links.ts";
+import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
+import { resendOwnLinks } from "#functions/home/resend-links.handler.ts";
 import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { createStallRecorder } from "#functions/work/stalls/scan-stalls.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

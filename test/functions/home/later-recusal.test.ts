@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { openTask } from "#functions/home/open-task.ts";
+import { openTask } from "#functions/home/open-task.handler.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";

@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
 import { ListMembers } from "#functions/nominations/list/list-members.page.tsx";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { loadOwnNominations } from "#functions/nominations/list/own-nominations.ts";
 import { followUpOnHandOver } from "#functions/registry/seats/hand-over/hand-over-seat.ts";
 import { notifyNewHolder } from "#functions/registry/seats/notify-new-holder.ts";

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { describeProvinceAwards } from "#functions/home/sent.rules.ts";
-import { showHome } from "#functions/home/show-home.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aDraft } from "#test/support/a-nomination.ts";

@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { askChair } from "#functions/votes/tie/ask-chair.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { askChair } from "#functions/votes/tie/ask-chair.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, range, unitName } from "#test/support/bloc-fixture.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { openTask } from "#functions/home/open-task.ts";
+import { openTask } from "#functions/home/open-task.handler.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

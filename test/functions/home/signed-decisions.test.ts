@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { taskMessages } from "#functions/home/home.messages.ts";
-import { showHome } from "#functions/home/show-home.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -3,14 +3,14 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { getWriteKey, type TableWrite } from "#functions/adapters/dynamodb/table-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
 import { listPledgeInvitees } from "#functions/campaigns/pledge-invitations.ts";
-import { registerUnit } from "#functions/campaigns/register/register-unit.ts";
+import { registerUnit } from "#functions/campaigns/register/register-unit.handler.ts";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
 import { announceLastDay } from "#functions/seasons/edit/season-drafts.ts";
-import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Season } from "#schemas/registry/registry.ts";

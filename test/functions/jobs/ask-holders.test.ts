@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { askHolders } from "#functions/jobs/reminders/ask-holders.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";

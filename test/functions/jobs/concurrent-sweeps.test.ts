@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

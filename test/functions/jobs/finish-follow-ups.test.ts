@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { anId } from "#test/support/a-session.ts";
 import { captureLog } from "#test/support/captured-log.ts";

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";

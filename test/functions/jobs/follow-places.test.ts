@@ -2,16 +2,16 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sendReminders } from "#functions/desk/actions/remind.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { escalateRevision } from "#functions/nomination-steps/escalate-revision.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { escalateRevision } from "#functions/nomination-steps/escalate-revision.handler.ts";
 import { resumeAfterHold } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { groupNominations } from "#functions/nominations/list/nomination-groups.rules.ts";
 import { isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { regulationLogFacts } from "#functions/registry/vote-regulations/regulation.rules.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";

@@ -3,11 +3,11 @@
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { allocateReference } from "#functions/adapters/dynamodb/nominations/references.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
 import { tellOfLostWork } from "#functions/jobs/lost-work/tell-of-lost-work.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
-import { watchOperation } from "#functions/jobs/watch-operation.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { findRecentLoss } from "#functions/serving/http/recent-loss.ts";
 import { resolveBallotLink } from "#functions/votes/ballot/ballot-link.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";

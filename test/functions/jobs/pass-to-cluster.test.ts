@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadWaitingListWithHistory } from "#functions/votes/session/session-nominations.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

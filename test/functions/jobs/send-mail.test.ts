@@ -7,8 +7,8 @@ import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-o
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { kmsRecordSigner } from "#functions/adapters/kms/kms-record-signing.ts";
 import { sesMailer } from "#functions/adapters/ses/ses-mailer.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { startLoopbackServer } from "#infra/local/emulators/emulator.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";

@@ -5,7 +5,7 @@ import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-o
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { kmsRecordSigner } from "#functions/adapters/kms/kms-record-signing.ts";
 import { sesMailer } from "#functions/adapters/ses/ses-mailer.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { createSweep, stepBudgetSeconds } from "#functions/jobs/sweep-steps.ts";
 import { manifest } from "#functions/manifest.ts";
 import type { Mailer } from "#functions/ports/mail.ts";

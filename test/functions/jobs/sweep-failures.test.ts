@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { StaleWrite, Unavailable } from "#functions/platform/pure/errors.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";

@@ -3,12 +3,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { watchOperation } from "#functions/jobs/watch-operation.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
-import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
+import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";

@@ -6,7 +6,7 @@ import { dynamoDataFormat } from "#functions/adapters/dynamodb/migrations/dynamo
 import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { kmsRecordSigner, kmsRecordVerifierLoader } from "#functions/adapters/kms/kms-record-signing.ts";
-import { migrateData } from "#functions/migrations/migrate-data.ts";
+import { migrateData } from "#functions/migrations/migrate-data.handler.ts";
 import { planDeployment } from "#functions/migrations/plan-deployment.ts";
 import { deploymentStep } from "#functions/serving/deployment-step.ts";
 import { buildMigrationInputs, type MigrationSource } from "#infra/aws/constructs/data-migration.ts";

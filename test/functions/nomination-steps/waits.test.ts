@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import type { StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { anId } from "#test/support/a-session.ts";

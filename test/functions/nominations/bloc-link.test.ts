@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished } from "vitest";
 import { encodeCursor } from "#functions/adapters/dynamodb/list-cursor.ts";
-import { showNominees } from "#functions/objections/nominees/show-nominees.ts";
+import { showNominees } from "#functions/objections/nominees/show-nominees.handler.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

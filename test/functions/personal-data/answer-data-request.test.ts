@@ -5,7 +5,7 @@ import * as z from "zod";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { indexAddresses } from "#functions/adapters/dynamodb/migrations/index-addresses.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { answerDataRequest } from "#functions/personal-data/answer-data-request.ts";
+import { answerDataRequest } from "#functions/personal-data/answer-data-request.handler.ts";
 import { findOrBuildPerson } from "#functions/registry/people/find-or-build-person.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

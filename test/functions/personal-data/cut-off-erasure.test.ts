@@ -7,7 +7,7 @@ import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-o
 import { dynamoPersonalData } from "#functions/adapters/dynamodb/personal-data/dynamo-personal-data.ts";
 import { buildObjectionWrite } from "#functions/adapters/dynamodb/publications.ts";
 import { dynamoWorkTable, type WorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { answerDataRequest } from "#functions/personal-data/answer-data-request.ts";
+import { answerDataRequest } from "#functions/personal-data/answer-data-request.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";
 import { objectionAnswerMailId } from "#schemas/nominations/objection.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { showNotice } from "#functions/personal-data/show-notice.ts";
+import { showNotice } from "#functions/personal-data/show-notice.handler.ts";
 import { withMailLayout } from "#functions/platform/mails/mail-body.ts";
 import { checkSettings, sampleSettings } from "#infra/aws/settings.ts";
 import { readOperatorSettings } from "#infra/local/host/settings.ts";

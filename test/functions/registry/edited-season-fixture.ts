@@ -1,10 +1,10 @@
-import { printCertificates } from "#functions/decisions/certificates/print-certificates.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { printCertificates } from "#functions/decisions/certificates/print-certificates.handler.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { anApproval } from "#test/functions/decisions/decision-fixture.ts";
 import { agreeTo, type voteFixture } from "#test/functions/votes/vote-fixture.ts";

@@ -2,11 +2,11 @@
 
 import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
+import { mergeAlliances } from "#functions/registry/merge/merge-alliances.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

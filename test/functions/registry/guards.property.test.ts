@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
 import { admitViewer } from "#functions/serving/middleware/audience.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";

@@ -5,12 +5,12 @@ import { affiliateAccounts } from "#functions/adapters/dynamodb/migrations/affil
 import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";
 import { buildPersonWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
-import { enterAward } from "#functions/earlier-awards/enter-award.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { addToEarlierAward } from "#functions/nominations/documents/earlier-award-scan.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
-import { showHome } from "#functions/home/show-home.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { buildStaffWorkbook } from "#functions/registry/import/staff/staff-table.rules.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { listOrganisations } from "#functions/registry/organisations/list-organisations.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { listOrganisations } from "#functions/registry/organisations/list-organisations.handler.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";

@@ -1,7 +1,7 @@
 import { verifySeats } from "#functions/audit/verify/verify-seats.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Person, PersonRole, RoleName } from "#schemas/registry/registry.ts";

@@ -1,6 +1,6 @@
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { aSeatRequest, aSignedInRequest } from "#test/support/a-request.ts";

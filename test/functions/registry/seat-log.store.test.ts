@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";

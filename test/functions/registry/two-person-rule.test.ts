@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
 import { correctPersonMessages } from "#functions/registry/people/correct.messages.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";

@@ -2,9 +2,9 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
-import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
-import { openSeason } from "#functions/seasons/open-season.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
+import { openSeason } from "#functions/seasons/open-season.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aBloc, range } from "#test/support/bloc-fixture.ts";
 import { visitNational, visitProvince } from "#test/support/one-province.ts";

@@ -1,14 +1,14 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { resumeAfterHold } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { administratorSeat } from "#schemas/work/obligation.ts";

@@ -2,14 +2,14 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { buildSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
-import { openSeason } from "#functions/seasons/open-season.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { openSeason } from "#functions/seasons/open-season.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registrationForm, setUpCampaign } from "#test/functions/campaigns/campaign-fixture.ts";

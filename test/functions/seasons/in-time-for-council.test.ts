@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { showSeason } from "#functions/reports/season/show-season.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
-import { showSection } from "#functions/registry/show/show-section.ts";
+import { showSection } from "#functions/registry/show/show-section.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openSeason } from "#functions/seasons/open-season.ts";
+import { openSeason } from "#functions/seasons/open-season.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
-import { openSeason } from "#functions/seasons/open-season.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
+import { openSeason } from "#functions/seasons/open-season.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";

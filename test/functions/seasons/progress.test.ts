@@ -2,15 +2,15 @@
 
 import { type HTMLElement, parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { showSeason } from "#functions/reports/season/show-season.ts";
-import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
-import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { showPendingSignatures } from "#functions/decisions/sign/to-sign.handler.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
+import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

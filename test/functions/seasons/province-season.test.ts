@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
 import { workSources } from "#functions/jobs/reminders/sources.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
-import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showSeason } from "#functions/reports/season/show-season.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { cutOff, sweepLater } from "#test/support/cut-off.ts";

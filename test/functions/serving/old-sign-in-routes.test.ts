@@ -3,8 +3,8 @@
 import { basename } from "node:path";
 import { expect, it } from "vitest";
 import { webSessions } from "#functions/adapters/providers.ts";
-import { handler as draftHandler } from "#functions/api/drafts/handle-draft-request.ts";
-import { handler as apiHandler } from "#functions/api/handle-api-request.ts";
+import { handler as draftHandler } from "#functions/api/drafts/handle-draft-request.handler.ts";
+import { handler as apiHandler } from "#functions/api/handle-api-request.handler.ts";
 import { type FunctionSpec, manifest } from "#functions/manifest.ts";
 import type { HttpHandler } from "#functions/serving/http/http-handler.ts";
 import { viewerOf } from "#functions/serving/http/request-viewer.ts";
@@ -93,7 +93,7 @@ it("accepts an old sign-in on exactly these routes", { timeout: 240_000 }, async
       "/units/{unit}/earlier-awards POST",
     ]
   `);
-  expect(new Set(accepted.map(({ file }) => basename(file, ".ts")))).toEqual(oldSignInHandlers);
+  expect(new Set(accepted.map(({ file }) => basename(file, ".handler.ts")))).toEqual(oldSignInHandlers);
 });
 
 it("answers an old sign-in in every operation of the JSON API as it answers a visitor", async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { assetContents } from "#functions/platform/assets/contents.ts";
 import { assetPaths } from "#functions/platform/assets/paths.ts";
-import { showAsset } from "#functions/serving/site/show-asset.ts";
+import { showAsset } from "#functions/serving/site/show-asset.handler.ts";
 import { aRequest } from "#test/support/a-request.ts";
 
 const getAsset = (path: string) => showAsset(aRequest({ params: { name: path.replace("/assets/", "") } }));

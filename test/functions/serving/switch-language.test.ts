@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { switchLanguage } from "#functions/serving/site/switch-language.ts";
+import { switchLanguage } from "#functions/serving/site/switch-language.handler.ts";
 import { aRequest } from "#test/support/a-request.ts";
 
 const post = (form: Record<string, string>) =>

@@ -2,13 +2,13 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { listBoardNominees, openBoardPages } from "#test/support/board-pages.ts";

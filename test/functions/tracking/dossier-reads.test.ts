@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { expect, it, onTestFinished } from "vitest";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -2,14 +2,14 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import { buildStall } from "#functions/work/stalls/stall.rules.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";

@@ -1,14 +1,14 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
-import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
+import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

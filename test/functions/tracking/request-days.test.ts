@@ -2,12 +2,12 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow, sendDailyDigestsForHeldMails } from "#functions/work/digest/send-daily-digest.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

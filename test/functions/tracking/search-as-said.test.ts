@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aDraft } from "#test/support/a-nomination.ts";

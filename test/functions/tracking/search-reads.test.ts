@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { it, onTestFinished } from "vitest";
-import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

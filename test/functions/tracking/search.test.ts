@@ -2,9 +2,9 @@
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { buildSubmittedMails } from "#functions/nominations/dossier/recipients.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aProvincialSeason, provincialRegistry } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,11 +1,11 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -3,8 +3,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, it } from "vitest";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
-import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";

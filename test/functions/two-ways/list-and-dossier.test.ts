@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, it } from "vitest";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";

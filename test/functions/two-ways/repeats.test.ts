@@ -1,12 +1,12 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
+import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { seatKey } from "#schemas/work/obligation.ts";

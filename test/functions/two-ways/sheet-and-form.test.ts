@@ -3,8 +3,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { filterOpenProposals } from "#functions/registry/second-approval/proposal-state.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";

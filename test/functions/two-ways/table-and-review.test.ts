@@ -6,7 +6,7 @@ import { formatConcernMark } from "#functions/nominations/concerns/concerns.mess
 import { loadDossierConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { formatAwardHistory } from "#functions/nominations/eligibility/past-awards.rules.ts";
-import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
+import { reviewTable } from "#functions/nominations/review/list/review-list.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";

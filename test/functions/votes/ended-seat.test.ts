@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.handler.ts";
 import { notifyCancellation } from "#functions/votes/results/notify-voters.ts";
-import { inviteVoters } from "#functions/votes/session/open/invite-voters.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { inviteVoters } from "#functions/votes/session/open/invite-voters.handler.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 

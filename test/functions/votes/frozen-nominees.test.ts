@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { announceResult } from "#functions/votes/results/announce-result.ts";
+import { announceResult } from "#functions/votes/results/announce-result.handler.ts";
 import { anId } from "#test/support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "#test/support/freezing.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";

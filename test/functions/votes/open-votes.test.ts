@@ -2,12 +2,12 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
-import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
-import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
+import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId, aSession } from "#test/support/a-session.ts";

@@ -2,15 +2,15 @@
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { recountSession } from "#functions/audit/verify/verify-nominations.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
 import { followUpOnHandOver, handOverSeat } from "#functions/registry/seats/hand-over/hand-over-seat.ts";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
-import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
+import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { submitBallot } from "#functions/votes/ballot/submit-ballot.ts";
 import { buildMinutes } from "#functions/votes/minutes/minutes.rules.ts";
-import { listOpinions } from "#functions/votes/opinion/list-opinions.ts";
+import { listOpinions } from "#functions/votes/opinion/list-opinions.handler.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import { aBallotRequest, aSeatRequest, aSignedInRequest } from "#test/support/a-request.ts";

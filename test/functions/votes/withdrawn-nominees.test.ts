@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { recountSession } from "#functions/audit/verify/verify-nominations.ts";
 import { recordWithdrawals } from "#functions/votes/results/record-withdrawals.ts";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
-import { decideTie } from "#functions/votes/tie/decide-tie.ts";
+import { decideTie } from "#functions/votes/tie/decide-tie.handler.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

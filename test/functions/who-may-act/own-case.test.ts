@@ -1,18 +1,18 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
-import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
-import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
+import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.handler.ts";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
 import { findAwardRefusalObstacle } from "#functions/desk/actions/refuse/refuse-dossier.ts";
-import { answerEntry } from "#functions/earlier-awards/answer-entry.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { answerObjections } from "#functions/objections/answer/answer-objections.ts";
-import { answerDataRequest } from "#functions/personal-data/answer-data-request.ts";
+import { answerObjections } from "#functions/objections/answer/answer-objections.handler.ts";
+import { answerDataRequest } from "#functions/personal-data/answer-data-request.handler.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";

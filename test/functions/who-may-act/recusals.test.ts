@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { loadRecusalCheck } from "#functions/who-may-act/recusals.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { concernsFixture, id, unitId } from "../nominations/concerns/concerns-fixture.ts";

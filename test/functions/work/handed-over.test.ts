@@ -1,14 +1,14 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { openTask } from "#functions/home/open-task.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { openTask } from "#functions/home/open-task.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { resolveReviewerLink } from "#functions/nominations/review/resolve-review-link.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,12 +1,12 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
+import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
 import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -24,7 +24,7 @@ const calls = Object.values<FunctionSpec>(manifest)
   .flatMap(({ routes = {} }) => Object.entries(routes))
   .flatMap(([key, file]) => {
     const [methods = "", pattern = ""] = key.split(" ");
-    const handler = basename(file, ".ts");
+    const handler = basename(file, ".handler.ts");
     return methods
       .replace("ANY", "GET")
       .split("|")

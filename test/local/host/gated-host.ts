@@ -5,7 +5,7 @@ import { startLoopbackServer } from "#infra/local/emulators/emulator.ts";
 import type { GatewayLimits } from "#infra/local/host/gateway/gateway.ts";
 import { startTestHost } from "./test-host.ts";
 
-const fixture = (file: string) => `test/local/host/fixtures/${file}` as `functions/${string}.ts`;
+const fixture = (file: string) => `test/local/host/fixtures/${file}` as `functions/${string}.handler.ts`;
 const page = { env: [], grants: {}, timeout: 300 } as const;
 
 export const gatedFunctions: Readonly<Record<string, FunctionSpec>> = {
@@ -19,7 +19,7 @@ export const gatedFunctions: Readonly<Record<string, FunctionSpec>> = {
       "GET|POST /echo/{id}": fixture("echo-request.ts"),
       "GET /forms": fixture("show-forms.ts"),
       "GET /large": fixture("send-bytes.ts"),
-      "GET /healthz": "functions/serving/site/report-health.ts",
+      "GET /healthz": "functions/serving/site/report-health.handler.ts",
     },
   },
 };

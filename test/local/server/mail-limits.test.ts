@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { expect, it, onTestFinished, vi } from "vitest";
-import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
-import { sendMail } from "#functions/jobs/email/send-mail.ts";
-import { watchOperation } from "#functions/jobs/watch-operation.ts";
+import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
+import { sendMail } from "#functions/jobs/email/send-mail.handler.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { createAccess } from "#infra/local/access.ts";
 import { readServerSettings } from "#infra/local/host/server/server-settings.ts";
 import { createSmtpClient } from "#infra/local/host/server/smtp-client.ts";

@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
+import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
 import { notRegisteredMail } from "#functions/auth/sign-in/sign-in.mails.ts";
 import { publicMailLimits } from "#functions/auth/sign-in/sign-in.rules.ts";
 import { sendVerificationCode } from "#functions/auth/verify-email.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { captureLog } from "#test/support/captured-log.ts";

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
-import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
-import { signInWithPasskey } from "#functions/auth/sign-in/sign-in-with-passkey.ts";
-import { signOut } from "#functions/auth/sign-in/sign-out.ts";
+import { enterCode } from "#functions/auth/sign-in/enter-code.handler.ts";
+import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
+import { signInWithPasskey } from "#functions/auth/sign-in/sign-in-with-passkey.handler.ts";
+import { signOut } from "#functions/auth/sign-in/sign-out.handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
 import { createCsrfToken } from "#functions/serving/http/authentication.ts";

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { signOut } from "#functions/auth/sign-in/sign-out.ts";
+import { signOut } from "#functions/auth/sign-in/sign-out.handler.ts";
 import { createCsrfToken } from "#functions/serving/http/authentication.ts";
 import { aViewer, aPageRequest } from "#test/support/a-request.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";

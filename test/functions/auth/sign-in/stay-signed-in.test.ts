@@ -2,13 +2,13 @@
 
 import { describe, expect, it } from "vitest";
 import { operation, random, webSessions } from "#functions/adapters/providers.ts";
-import { handler as enterCode } from "#functions/auth/sign-in/enter-code.ts";
-import { handler as requestCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
-import { handler as signOut } from "#functions/auth/sign-in/sign-out.ts";
-import { handler as openTask } from "#functions/home/open-task.ts";
-import { handler as showHome } from "#functions/home/show-home.ts";
+import { handler as enterCode } from "#functions/auth/sign-in/enter-code.handler.ts";
+import { handler as requestCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
+import { handler as signOut } from "#functions/auth/sign-in/sign-out.handler.ts";
+import { handler as openTask } from "#functions/home/open-task.handler.ts";
+import { handler as showHome } from "#functions/home/show-home.handler.ts";
 import { createCsrfToken, loadSignIn } from "#functions/serving/http/authentication.ts";
-import { handler as listSessions } from "#functions/votes/session/view/list-sessions.ts";
+import { handler as listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import {
   browserId,

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { admitLate } from "#functions/campaigns/late/admit-late.ts";
+import { admitLate } from "#functions/campaigns/late/admit-late.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

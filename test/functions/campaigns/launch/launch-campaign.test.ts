@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
-import { showRegistered } from "#functions/campaigns/register/show-registered.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
+import { showRegistered } from "#functions/campaigns/register/show-registered.handler.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";

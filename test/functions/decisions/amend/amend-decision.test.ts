@@ -2,18 +2,18 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { amendDecision } from "#functions/decisions/amend/amend-decision.ts";
+import { amendDecision } from "#functions/decisions/amend/amend-decision.handler.ts";
 import { startAmendment, type AmendmentInput } from "#functions/decisions/amend/start-amendment.ts";
-import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { awardAmendedMail } from "#functions/decisions/record/amendment.mails.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import { describeSigned } from "#functions/home/sent.rules.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";

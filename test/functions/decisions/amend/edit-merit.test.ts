@@ -5,8 +5,8 @@ import { buildCertificatesDocument } from "#functions/decisions/document/certifi
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aSignedInRequest, aViewer, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

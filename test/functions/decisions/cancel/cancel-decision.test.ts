@@ -2,21 +2,21 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
+import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
 import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
 import { claimNomination } from "#functions/decisions/draft/claim-nomination.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
+import { listDecisions } from "#functions/decisions/draft/list-decisions.handler.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
-import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { escalateSignature } from "#functions/decisions/sign/escalate-signature.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import { reconcileDecisions } from "#functions/jobs/reconcile-workflows.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -2,10 +2,10 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
-import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
+import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

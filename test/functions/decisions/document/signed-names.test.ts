@@ -1,12 +1,12 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
 import { aSignedInRequest, aViewer, linkRequestBuilder } from "#test/support/a-request.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 

@@ -5,8 +5,8 @@ import { buildAwardeeSheet, describePrizeTotal } from "#functions/decisions/awar
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { hasOtherTerms } from "#functions/decisions/external/findings.rules.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { checkAuditChains } from "#functions/audit/checks/check-nominations.rules.ts";
-import { draftDecisions } from "#functions/decisions/draft/draft-decisions.ts";
+import { draftDecisions } from "#functions/decisions/draft/draft-decisions.handler.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -3,12 +3,12 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
-import { draftDecision } from "#functions/decisions/draft/draft-decision.ts";
+import { draftDecision } from "#functions/decisions/draft/draft-decision.handler.ts";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { listDecisions } from "#functions/decisions/draft/list-decisions.handler.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { aViewer, aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,14 +1,14 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { confirmCopy } from "#functions/decisions/external/confirm-copy.handler.ts";
 import { confirmCopyMessages } from "#functions/decisions/external/confirm-copy.messages.ts";
-import { confirmCopy } from "#functions/decisions/external/confirm-copy.ts";
 import { findingMessages } from "#functions/decisions/external/findings.messages.ts";
 import { signingMessages } from "#functions/decisions/external/signing.messages.ts";
 import { addToDecision } from "#functions/nominations/documents/decision-copy.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
-import { editLaw } from "#functions/registry/law/edit-law.ts";
-import { showLaw } from "#functions/registry/law/show-law.ts";
+import { editLaw } from "#functions/registry/law/edit-law.handler.ts";
+import { showLaw } from "#functions/registry/law/show-law.handler.ts";
 import type { CopyFinding } from "#schemas/documents/external-signing.ts";
 import { signingSeat } from "#schemas/work/obligation.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -5,7 +5,7 @@ import { showDecision } from "#functions/api/show-decision.ts";
 import { verifyNumberSeries } from "#functions/audit/verify/verify-numbers.ts";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { listArchivedNumbers } from "#functions/decisions/archive/archived-decisions.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
 import { findDecisions } from "#functions/tracking/search/find-decisions.ts";
 import { anId } from "#test/support/a-session.ts";

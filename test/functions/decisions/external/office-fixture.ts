@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { inspectSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
-import { confirmCopy } from "#functions/decisions/external/confirm-copy.ts";
-import { fileCopy } from "#functions/decisions/external/file-copy.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { confirmCopy } from "#functions/decisions/external/confirm-copy.handler.ts";
+import { fileCopy } from "#functions/decisions/external/file-copy.handler.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import { addToDecision } from "#functions/nominations/documents/decision-copy.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";

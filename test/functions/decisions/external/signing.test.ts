@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { isSecondPerson } from "#functions/decisions/external/signing.rules.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { escalateSignature } from "#functions/decisions/sign/escalate-signature.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;

@@ -7,7 +7,7 @@ import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { legalTermsOn } from "#functions/decisions/document/legal-terms.rules.ts";
 import { addToDecision } from "#functions/nominations/documents/decision-copy.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

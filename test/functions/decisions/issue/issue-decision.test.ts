@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { digestAuditChains } from "#functions/decisions/record/listed-nominations.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 

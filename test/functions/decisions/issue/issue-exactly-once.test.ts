@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { decisionArchiveFolder } from "#functions/decisions/archive/signed-file.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";
 import { decisionFixture } from "../decision-fixture.ts";
 

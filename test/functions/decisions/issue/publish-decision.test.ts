@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";

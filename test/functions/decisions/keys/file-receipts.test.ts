@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { countDueWarnings } from "#functions/decisions/keys/certificate-work.rules.ts";
 import { loadDecisionVerification } from "#functions/decisions/verify/verification.ts";
 import { decisionFixture } from "../decision-fixture.ts";

@@ -1,8 +1,8 @@
 // @module-tag long
 
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { aSession } from "#test/support/a-session.ts";

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { remindSigner } from "#functions/decisions/record/remind-signer.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
+import { remindSigner } from "#functions/decisions/record/remind-signer.handler.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { decisionFixture } from "../decision-fixture.ts";

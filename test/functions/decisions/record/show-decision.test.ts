@@ -3,9 +3,9 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { cancelUnsignedDecision } from "#functions/decisions/record/end-decision.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

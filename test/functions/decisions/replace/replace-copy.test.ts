@@ -3,11 +3,11 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { verifyAgainstSignedFile } from "#functions/audit/verify/verify-signed.ts";
-import { confirmCopy } from "#functions/decisions/external/confirm-copy.ts";
+import { confirmCopy } from "#functions/decisions/external/confirm-copy.handler.ts";
 import { signingMessages } from "#functions/decisions/external/signing.messages.ts";
-import { replaceCopy } from "#functions/decisions/replace/replace-copy.ts";
+import { replaceCopy } from "#functions/decisions/replace/replace-copy.handler.ts";
 import { signReplacements } from "#functions/decisions/replace/replacement-steps.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import { addToReplacement } from "#functions/nominations/documents/decision-copy.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -6,11 +6,11 @@ import { verifyRowsOfDecision } from "#functions/audit/verify/verify-award-rows.
 import { verifyAgainstSignedFile } from "#functions/audit/verify/verify-signed.ts";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { restoreLostAmendments } from "#functions/decisions/restored/lost-amendments.ts";
 import { restoreFile } from "#functions/decisions/restored/restore-file.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";

@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { restoreFile } from "#functions/decisions/restored/restore-file.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { signAsProvince } from "#test/support/a-submission.ts";
 import { parsePage } from "#test/support/page-reader.ts";

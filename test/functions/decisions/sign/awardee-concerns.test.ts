@@ -2,14 +2,14 @@
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { verifyRowsOfDecision } from "#functions/audit/verify/verify-award-rows.ts";
-import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
+import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
 import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
 import { loadNominationsAwaitingDraft } from "#functions/decisions/draft/awaiting-draft.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { publishDecision } from "#functions/decisions/issue/publish-decision.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import { withNewName } from "#functions/registry/organisations/organisation.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";

@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { freezeAsDesk } from "#test/support/freezing.ts";

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays, setEnteredDaysOff } from "#schemas/values/working-days.ts";

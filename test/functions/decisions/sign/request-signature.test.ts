@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { escalateSignature } from "#functions/decisions/sign/escalate-signature.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
+import { escalateSignature } from "#functions/decisions/sign/escalate-signature.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";
 import { runWorkSource } from "#test/support/work-sources.ts";

@@ -1,10 +1,10 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showAwardeeDossier } from "#functions/decisions/sign/show-awardee-dossier.ts";
-import { showDraft } from "#functions/decisions/sign/show-draft.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showAwardeeDossier } from "#functions/decisions/sign/show-awardee-dossier.handler.ts";
+import { showDraft } from "#functions/decisions/sign/show-draft.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showPendingSignatures } from "#functions/decisions/sign/to-sign.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showPendingSignatures } from "#functions/decisions/sign/to-sign.handler.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";

@@ -4,8 +4,8 @@ import { respellAwardees } from "#functions/decisions/amend/respell-awardees.ts"
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { findSigningObstacles } from "#functions/decisions/document/spelling.rules.ts";
 import { fingerprintDraft, serializeDraftFingerprint } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { signDecision } from "#functions/decisions/sign/sign-decision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import type { Amendment } from "#schemas/decision.ts";
 import { aSignedInRequest, aViewer, linkRequestBuilder } from "#test/support/a-request.ts";
 import { decisionFixture } from "../decision-fixture.ts";

@@ -3,8 +3,8 @@
 import { parse } from "node-html-parser";
 import { expect, it, onTestFinished } from "vitest";
 import { buildQrCode } from "#functions/adapters/pdf/drawing/qr-code.ts";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { showAwards } from "#functions/decisions/unit-awards/show-awards.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { showAwards } from "#functions/decisions/unit-awards/show-awards.handler.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { registryInMemory } from "#test/support/registry-in-memory.ts";
 import { anApproval, decisionFixture } from "../decision-fixture.ts";

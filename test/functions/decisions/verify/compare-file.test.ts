@@ -3,9 +3,9 @@
 import { createHash } from "node:crypto";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { issueDecision } from "#functions/decisions/issue/issue-decision.ts";
-import { compareUploadedFile } from "#functions/decisions/verify/compare-file.ts";
-import { verifyDecision } from "#functions/decisions/verify/verify-decision.ts";
+import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
+import { compareUploadedFile } from "#functions/decisions/verify/compare-file.handler.ts";
+import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import { assetPaths } from "#functions/platform/assets/paths.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { maxFormUploadBytes, parseUploadedFile } from "#functions/platform/request.ts";

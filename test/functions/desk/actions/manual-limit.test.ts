@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from "vitest";
-import { remindHolder } from "#functions/desk/actions/remind-holder.ts";
+import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";

@@ -2,10 +2,10 @@
 
 import { afterEach, describe, expect, it } from "vitest";
 import { verifyLateAwardRefusals } from "#functions/audit/verify/verify-seats.ts";
-import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
 import { parseReviewForm } from "#functions/nominations/review/review-form.rules.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

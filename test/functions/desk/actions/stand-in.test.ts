@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

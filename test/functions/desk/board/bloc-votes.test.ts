@@ -2,8 +2,8 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, type BlocFixture, blocFixture, range } from "#test/support/bloc-fixture.ts";
 import { visitNational } from "#test/support/one-province.ts";

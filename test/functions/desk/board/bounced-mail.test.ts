@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 

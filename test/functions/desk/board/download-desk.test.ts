@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
-import { downloadDesk } from "#functions/desk/board/download-desk.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { downloadDesk } from "#functions/desk/board/download-desk.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
 

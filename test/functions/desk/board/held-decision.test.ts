@@ -3,11 +3,11 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { remindSigner } from "#functions/decisions/record/remind-signer.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { showSeason } from "#functions/reports/season/show-season.ts";
+import { remindSigner } from "#functions/decisions/record/remind-signer.handler.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -18,12 +18,12 @@ import {
   locateCounter,
 } from "#functions/adapters/dynamodb/nominations/open-counts.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
-import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
+import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { showSeason } from "#functions/reports/season/show-season.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

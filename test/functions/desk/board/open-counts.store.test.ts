@@ -14,7 +14,7 @@ import {
 } from "#functions/adapters/dynamodb/nominations/open-counts.ts";
 import { buildReportWrites } from "#functions/adapters/dynamodb/report-rows.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { migrateData } from "#functions/migrations/migrate-data.ts";
+import { migrateData } from "#functions/migrations/migrate-data.handler.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,8 +1,8 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { findMarkUnit, placeMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

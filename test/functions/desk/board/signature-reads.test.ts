@@ -1,8 +1,8 @@
 import { it, onTestFinished } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -3,11 +3,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import { appointPath, deskSeat } from "#schemas/work/obligation.ts";

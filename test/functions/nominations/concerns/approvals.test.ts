@@ -2,7 +2,7 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { listConcerns, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import { anId } from "#test/support/a-session.ts";

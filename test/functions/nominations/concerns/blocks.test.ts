@@ -2,14 +2,14 @@
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
-import { listDecisions } from "#functions/decisions/draft/list-decisions.ts";
+import { listDecisions } from "#functions/decisions/draft/list-decisions.handler.ts";
 import { alignSignatureDeadline } from "#functions/decisions/sign/align-signature-deadline.ts";
-import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { withdrawMessages } from "#functions/withdrawals/withdraw.messages.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";

@@ -4,7 +4,7 @@ import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { groupByMark, splitShared } from "#functions/nominations/concerns/roster.rules.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

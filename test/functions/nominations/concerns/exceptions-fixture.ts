@@ -1,4 +1,4 @@
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";

@@ -3,8 +3,8 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { s3DossierFiles } from "#functions/adapters/s3/s3-dossier-files.ts";
-import { enterAward } from "#functions/earlier-awards/enter-award.ts";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import { aMeeting } from "#test/support/a-meeting.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import type { FileInspector } from "#functions/ports/files.ts";
 import type { FileInspection } from "#schemas/files/inspection.ts";
 import { aDraft } from "#test/support/a-nomination.ts";

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { insertIntoSlot } from "#functions/nominations/documents/pages.rules.ts";
 import { hashDossier, buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";

@@ -1,14 +1,14 @@
 // @module-tag premerge
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { collectListFiles } from "#functions/nominations/documents/collect-list-files.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { collectListFiles } from "#functions/nominations/documents/collect-list-files.handler.ts";
 import { loadReturnedPapers } from "#functions/nominations/documents/reuse/load-returned-papers.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { collectFiles } from "#functions/tracking/draft/collect-files.handler.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

@@ -5,13 +5,13 @@ import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo
 import { buildOutboxWrites } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { reassignReview } from "#functions/desk/actions/reassign-review.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.handler.ts";
 import { discardRow } from "#functions/nominations/people-list/discard-row.ts";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";

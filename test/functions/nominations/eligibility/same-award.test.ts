@@ -5,7 +5,7 @@ import { findRecordedDuplicate } from "#functions/earlier-awards/load-entries.ts
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
-import { loadRegistry } from "#functions/registry/import/load-registry.ts";
+import { loadRegistry } from "#functions/registry/import/load-registry.handler.ts";
 import { placeAwards } from "#functions/registry/import/registry-file/place-awards.rules.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { resolveSignLink } from "#functions/decisions/sign/approve-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { loseRace, withoutWrites } from "#test/support/refusals.ts";

@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { searchDossiers } from "#functions/tracking/search/search-dossiers.ts";
+import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";

@@ -3,8 +3,8 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { nominatePeople } from "#functions/nominations/people-list/nominate-people.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { nominatePeople } from "#functions/nominations/people-list/nominate-people.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { stageRecordFor } from "#test/support/a-nomination.ts";

@@ -1,10 +1,10 @@
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
-import { nominatePeople } from "#functions/nominations/people-list/nominate-people.ts";
+import { nominatePeople } from "#functions/nominations/people-list/nominate-people.handler.ts";
 import { peopleSheetText } from "#functions/nominations/people-list/people-list.messages.ts";
 import { nominationIdForRow } from "#functions/nominations/people-list/people-list.rules.ts";
 import { peopleColumns } from "#functions/nominations/people-list/people-sheet.rules.ts";
-import { uploadPeopleList } from "#functions/nominations/people-list/upload-people-list.ts";
+import { uploadPeopleList } from "#functions/nominations/people-list/upload-people-list.handler.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationDetails } from "#schemas/nominations/nomination.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -3,9 +3,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
-import { collectListFiles } from "#functions/nominations/documents/collect-list-files.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
+import { collectListFiles } from "#functions/nominations/documents/collect-list-files.handler.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { loadListJob, processPeopleList } from "#functions/nominations/people-list/process-people-list.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";

@@ -4,7 +4,7 @@ import { unzipSync } from "fflate";
 import { PDFDocument } from "pdf-lib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { handleSubmissions } from "#functions/nominations/province-submission/handle-submissions.ts";
-import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.ts";
+import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
 import { packBundle } from "#functions/reports/bundle/pack-next-part.ts";
 import { loadSeasonPapers } from "#functions/seasons/progress/load-season-papers.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";

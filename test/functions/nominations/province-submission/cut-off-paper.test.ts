@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.ts";
+import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -9,7 +9,7 @@ import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts
 import { redirectToSubmissionFile } from "#functions/nominations/documents/redirect-to-submitted-file.ts";
 import { ProvinceSubmissionFiles } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
 import { issueSubmission } from "#functions/nominations/province-submission/issue-submission.ts";
-import { submitByLink } from "#functions/nominations/province-submission/submit-by-link.ts";
+import { submitByLink } from "#functions/nominations/province-submission/submit-by-link.handler.ts";
 import { Altered, Forbidden } from "#functions/platform/pure/errors.ts";
 import type { SubmissionStore } from "#functions/ports/nominations/submissions.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";

@@ -1,12 +1,12 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
-import { openProvinceSeason } from "#functions/seasons/open-province-season.ts";
+import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

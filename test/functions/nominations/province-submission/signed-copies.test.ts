@@ -4,7 +4,7 @@ import { jsx } from "hono/jsx";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
 import { signatureDoubtMessages } from "#functions/nominations/dossier/signature-check.messages.ts";
 import { submissionFactMessages } from "#functions/nominations/dossier/submission-facts.messages.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { packFiles } from "#functions/adapters/office/pack-zip.ts";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
-import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.ts";
+import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";

@@ -3,13 +3,13 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
-import { answerForOffice } from "#functions/nominations/questions/answer-for-office.ts";
-import { askByReview } from "#functions/nominations/questions/ask-by-review.ts";
+import { answerForOffice } from "#functions/nominations/questions/answer-for-office.handler.ts";
+import { askByReview } from "#functions/nominations/questions/ask-by-review.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { aReviewRequest, aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

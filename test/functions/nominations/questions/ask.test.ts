@@ -2,11 +2,11 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders as remindAll } from "#functions/desk/actions/remind.ts";
-import { askByReview } from "#functions/nominations/questions/ask-by-review.ts";
+import { askByReview } from "#functions/nominations/questions/ask-by-review.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { answerQuestionsByLink } from "#functions/tracking/questions/answer-by-link.ts";
-import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { answerQuestionsByLink } from "#functions/tracking/questions/answer-by-link.handler.ts";
+import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aReviewRequest, aSignedInRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -2,9 +2,9 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
-import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
+import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drawLetter } from "#functions/adapters/pdf/draw-letter.ts";
-import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.ts";
+import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.handler.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { type NamedRecord, withFormerFacts } from "#schemas/rules/registry/former-facts.rules.ts";

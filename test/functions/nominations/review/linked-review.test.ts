@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
-import { answerLinkedReview } from "#functions/nominations/review/answer-linked-review.ts";
-import { redirectReviewedFile } from "#functions/nominations/review/files/redirect-reviewed-file.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
+import { answerLinkedReview } from "#functions/nominations/review/answer-linked-review.handler.ts";
+import { redirectReviewedFile } from "#functions/nominations/review/files/redirect-reviewed-file.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";

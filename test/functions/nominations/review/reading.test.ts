@@ -4,7 +4,7 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { nameForDownload } from "#functions/nominations/documents/files.rules.ts";
 import { DocumentFolds } from "#functions/nominations/dossier/view/document-folds.page.tsx";
-import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
+import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";

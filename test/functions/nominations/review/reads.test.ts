@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { askByReview } from "#functions/nominations/questions/ask-by-review.ts";
-import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { askByReview } from "#functions/nominations/questions/ask-by-review.handler.ts";
+import { reviewTable } from "#functions/nominations/review/list/review-list.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";

@@ -2,8 +2,8 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { compareVersions, diffLines } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { applyMove } from "#functions/nominations/lifecycle/apply-move.rules.ts";

@@ -1,6 +1,6 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";

@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.ts";
-import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { openReviewedFile } from "#functions/nominations/review/files/open-reviewed-file.handler.ts";
+import { reviewTable } from "#functions/nominations/review/list/review-list.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { listFilesIfAny } from "#functions/nominations/dossier/change-draft.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";

@@ -2,10 +2,10 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { openTask } from "#functions/home/open-task.ts";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
-import { reviewTable } from "#functions/nominations/review/list/review-list.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { openTask } from "#functions/home/open-task.handler.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
+import { reviewTable } from "#functions/nominations/review/list/review-list.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { NewEvent } from "#schemas/nominations/event.ts";

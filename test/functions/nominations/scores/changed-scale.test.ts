@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
+import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

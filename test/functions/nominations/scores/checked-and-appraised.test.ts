@@ -2,10 +2,10 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { refreshQueuedMail } from "#functions/jobs/email/refresh-queued-mail.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { checkScores } from "#functions/nominations/scores/check-scores.ts";
-import { openScoredFile } from "#functions/nominations/scores/open-scored-file.ts";
+import { checkScores } from "#functions/nominations/scores/check-scores.handler.ts";
+import { openScoredFile } from "#functions/nominations/scores/open-scored-file.handler.ts";
 import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-mails.ts";
 import { pickCrossChecker } from "#functions/nominations/scores/scores.rules.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";

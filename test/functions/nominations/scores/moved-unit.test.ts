@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
-import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
+import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";

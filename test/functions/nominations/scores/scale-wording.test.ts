@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
-import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aBloc, blocFixture, blocSeason } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";

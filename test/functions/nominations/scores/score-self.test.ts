@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
-import { scoreSelf } from "#functions/nominations/scores/score-self.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
+import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
 import { listCriterionFacts } from "#functions/nominations/scores/scores.messages.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";

@@ -1,12 +1,12 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registrySheetDriver } from "#test/functions/registry/import/registry-sheet-fixture.ts";

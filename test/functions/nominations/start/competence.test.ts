@@ -5,7 +5,7 @@ import {
   findSharedCompetenceObstacle,
 } from "#functions/nominations/eligibility/competence.rules.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { nationalAwardCodes } from "#schemas/catalogue/awards.ts";
 import { LegalChange } from "#schemas/law/legal-register.ts";

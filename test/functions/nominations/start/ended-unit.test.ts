@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { uploadPeopleList } from "#functions/nominations/people-list/upload-people-list.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { uploadPeopleList } from "#functions/nominations/people-list/upload-people-list.handler.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { officerFixture } from "#test/support/officer-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";

@@ -3,10 +3,10 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parseDeclaredAward } from "#functions/earlier-awards/entry-form.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { distinguishNamesakes } from "#schemas/rules/registry/namesakes.rules.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import { awardConditionsOn } from "#schemas/catalogue/awards/conditions.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { toCampaignYearId } from "#schemas/registry/pledge.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

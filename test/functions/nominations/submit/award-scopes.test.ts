@@ -3,11 +3,11 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { claimAwards } from "#functions/adapters/dynamodb/migrations/claim-awards.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.ts";
+import { resolveDuplicate } from "#functions/desk/actions/duplicate/resolve-duplicate.handler.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { Nomination, type Nominee } from "#schemas/nominations/nomination.ts";

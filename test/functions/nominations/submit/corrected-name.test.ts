@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";

@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { nomineeKey } from "#schemas/rules/award-claims.rules.ts";

@@ -2,16 +2,16 @@
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { submitWaiting } from "#functions/jobs/submit-waiting.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { buildSubmitAttemptEvent } from "#functions/nominations/submit/timely-attempt.rules.ts";
-import { collectFiles } from "#functions/tracking/draft/collect-files.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { collectFiles } from "#functions/tracking/draft/collect-files.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";

@@ -1,12 +1,12 @@
 // @module-tag premerge
 
 import { expect, it, onTestFinished } from "vitest";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { assignRoles } from "#functions/registry/seats/assign-roles.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";

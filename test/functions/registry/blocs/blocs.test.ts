@@ -8,11 +8,11 @@ import { buildScoreCheckMails } from "#functions/nominations/scores/score-check-
 import { assignScoreChecker, loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { copyBlocs } from "#functions/registry/blocs/copy-blocs.ts";
-import { editBloc } from "#functions/registry/blocs/edit-bloc.ts";
-import { showBlocs } from "#functions/registry/blocs/show-blocs.ts";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
-import { editScale } from "#functions/registry/clusters/scale/edit-scale.ts";
+import { copyBlocs } from "#functions/registry/blocs/copy-blocs.handler.ts";
+import { editBloc } from "#functions/registry/blocs/edit-bloc.handler.ts";
+import { showBlocs } from "#functions/registry/blocs/show-blocs.handler.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
+import { editScale } from "#functions/registry/clusters/scale/edit-scale.handler.ts";
 import { findStageWork } from "#functions/work/kinds.rules.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";

@@ -1,7 +1,7 @@
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
-import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
+import { mergeAlliances } from "#functions/registry/merge/merge-alliances.handler.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

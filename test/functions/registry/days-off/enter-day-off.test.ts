@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
-import { enterDayOff } from "#functions/registry/days-off/enter-day-off.ts";
+import { enterDayOff } from "#functions/registry/days-off/enter-day-off.handler.ts";
 import { createCalendarRefresher } from "#functions/serving/refresh-calendar.ts";
-import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.ts";
+import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.handler.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays, isWorkingDay, setEnteredDaysOff } from "#schemas/values/working-days.ts";

@@ -1,17 +1,17 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.ts";
-import { registerUnit } from "#functions/campaigns/register/register-unit.ts";
+import { launchCampaign } from "#functions/campaigns/launch/launch-campaign.handler.ts";
+import { registerUnit } from "#functions/campaigns/register/register-unit.handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
 import { joinForm, toJoinRequest } from "#functions/registry/join/join.rules.ts";
-import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";
+import { mergeAlliances } from "#functions/registry/merge/merge-alliances.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
+import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.handler.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
-import { openSeason } from "#functions/seasons/open-season.ts";
+import { openSeason } from "#functions/seasons/open-season.handler.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { setUpCampaign } from "#test/functions/campaigns/campaign-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

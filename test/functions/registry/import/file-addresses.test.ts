@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { forceClaims } from "#functions/adapters/dynamodb/indexes/claims.ts";
 import { buildPersonWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Person } from "#schemas/registry/registry.ts";

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { findUnapprovedAddresses } from "#functions/audit/checks/approved-addresses.rules.ts";
-import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
-import { loadRegistry } from "#functions/registry/import/load-registry.ts";
+import { enterCode } from "#functions/auth/sign-in/enter-code.handler.ts";
+import { loadRegistry } from "#functions/registry/import/load-registry.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { aPageRequest } from "#test/support/a-request.ts";

@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { editCluster } from "#functions/registry/clusters/edit-cluster.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
+import { editCluster } from "#functions/registry/clusters/edit-cluster.handler.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";

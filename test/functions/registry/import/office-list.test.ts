@@ -2,7 +2,7 @@
 
 import { utils, write } from "@e965/xlsx";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { loadRegistry } from "#functions/registry/import/load-registry.ts";
+import { loadRegistry } from "#functions/registry/import/load-registry.handler.ts";
 import { listIgnoredKeys } from "#schemas/registry/ignored-keys.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { Season } from "#schemas/registry/registry.ts";

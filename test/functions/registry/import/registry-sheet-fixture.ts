@@ -1,9 +1,9 @@
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { commitSheet } from "#functions/registry/import/commit-sheet.ts";
+import { commitSheet } from "#functions/registry/import/commit-sheet.handler.ts";
 import { sheetColumns, type SheetColumn } from "#functions/registry/import/read-sheet.rules.ts";
-import { uploadSheet } from "#functions/registry/import/upload-sheet.ts";
+import { uploadSheet } from "#functions/registry/import/upload-sheet.handler.ts";
 import { cooperativeSheetText } from "#functions/registry/import/workbook.messages.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

@@ -2,8 +2,8 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { commitSheet } from "#functions/registry/import/commit-sheet.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
+import { commitSheet } from "#functions/registry/import/commit-sheet.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

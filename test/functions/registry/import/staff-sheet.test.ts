@@ -2,7 +2,7 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { addSeconds, dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

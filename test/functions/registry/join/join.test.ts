@@ -1,19 +1,19 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { enterCode } from "#functions/auth/sign-in/enter-code.ts";
-import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.ts";
+import { enterCode } from "#functions/auth/sign-in/enter-code.handler.ts";
+import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
 import { verifyEmailMessages } from "#functions/auth/verify-email.messages.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { loadSubmitObstacles } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { createDraftNomination } from "#functions/nominations/start/create-draft.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { admitMessages } from "#functions/registry/join/admit.messages.ts";
-import { answerJoinRequestAsManager } from "#functions/registry/join/answer-as-manager.ts";
-import { answerJoinRequestByLink } from "#functions/registry/join/answer-join-request-by-link.ts";
-import { requestToJoin } from "#functions/registry/join/request-to-join.ts";
-import { verifyJoinCode } from "#functions/registry/join/verify-join-code.ts";
-import { listOrganisations } from "#functions/registry/organisations/list-organisations.ts";
+import { answerJoinRequestAsManager } from "#functions/registry/join/answer-as-manager.handler.ts";
+import { answerJoinRequestByLink } from "#functions/registry/join/answer-join-request-by-link.handler.ts";
+import { requestToJoin } from "#functions/registry/join/request-to-join.handler.ts";
+import { verifyJoinCode } from "#functions/registry/join/verify-join-code.handler.ts";
+import { listOrganisations } from "#functions/registry/organisations/list-organisations.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

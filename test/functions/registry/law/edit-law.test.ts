@@ -6,11 +6,11 @@ import { legalTermsOn } from "#functions/decisions/document/legal-terms.rules.ts
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
 import { findDoubts } from "#functions/nominations/achievement-report/doubts.rules.ts";
 import { competenceObstacles } from "#functions/nominations/eligibility/competence.rules.ts";
-import { editLaw } from "#functions/registry/law/edit-law.ts";
-import { editSeasonCompetence } from "#functions/registry/law/edit-season-competence.ts";
+import { editLaw } from "#functions/registry/law/edit-law.handler.ts";
+import { editSeasonCompetence } from "#functions/registry/law/edit-season-competence.handler.ts";
 import { legalRowForm } from "#functions/registry/law/law-form.rules.ts";
 import { planLegalEdit } from "#functions/registry/law/law.rules.ts";
-import { showLaw } from "#functions/registry/law/show-law.ts";
+import { showLaw } from "#functions/registry/law/show-law.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { buildLegalRegister, catalogueRegister } from "#schemas/law/legal-register.rules.ts";
 import { anApproval, decisionFixture } from "#test/functions/decisions/decision-fixture.ts";

@@ -3,9 +3,9 @@
 import { parse as parseHtml } from "node-html-parser";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { verifySeats } from "#functions/audit/verify/verify-seats.ts";
-import { enterDayOff } from "#functions/registry/days-off/enter-day-off.ts";
-import { editLaw } from "#functions/registry/law/edit-law.ts";
-import { showLaw } from "#functions/registry/law/show-law.ts";
+import { enterDayOff } from "#functions/registry/days-off/enter-day-off.handler.ts";
+import { editLaw } from "#functions/registry/law/edit-law.handler.ts";
+import { showLaw } from "#functions/registry/law/show-law.handler.ts";
 import { createCalendarRefresher } from "#functions/serving/refresh-calendar.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { getAllowedDays, setEnteredDeadlines } from "#schemas/values/allowed-days.ts";

@@ -2,10 +2,10 @@
 
 import { describe, expect, it, onTestFinished } from "vitest";
 import { signingStepDue } from "#functions/decisions/external/signing.rules.ts";
-import { showHelp } from "#functions/help/show-help.ts";
+import { showHelp } from "#functions/help/show-help.handler.ts";
 import { followIntake } from "#functions/jobs/follow-intake.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import type { TimedWait } from "#schemas/catalogue/stages.ts";
 import { deadlineFacts, signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { buildHoldExtension } from "#schemas/rules/held-days.rules.ts";

@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { mergeAlliances } from "#functions/registry/merge/merge-alliances.ts";
-import { undoMerger } from "#functions/registry/merge/undo-merger.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
+import { mergeAlliances } from "#functions/registry/merge/merge-alliances.handler.ts";
+import { undoMerger } from "#functions/registry/merge/undo-merger.handler.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

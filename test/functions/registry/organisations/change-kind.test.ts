@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { visitNational } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";

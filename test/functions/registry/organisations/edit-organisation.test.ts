@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
-import { listOrganisations } from "#functions/registry/organisations/list-organisations.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { listOrganisations } from "#functions/registry/organisations/list-organisations.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { editOrganisation } from "#functions/registry/organisations/edit-organisation.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { anAcceptedFile, aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

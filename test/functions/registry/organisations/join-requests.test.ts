@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { listOrganisations } from "#functions/registry/organisations/list-organisations.ts";
+import { listOrganisations } from "#functions/registry/organisations/list-organisations.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
 import { loadWaits } from "#functions/work/stalls/load-waits.ts";
 import { detectStall } from "#functions/work/stalls/stall.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

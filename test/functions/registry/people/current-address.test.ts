@@ -3,9 +3,9 @@
 import { afterEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { followUpOnCorrection, saveCorrection } from "#functions/registry/people/correct-record.ts";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
-import { inviteVoters } from "#functions/votes/session/open/invite-voters.ts";
+import { inviteVoters } from "#functions/votes/session/open/invite-voters.handler.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
 

@@ -3,8 +3,8 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { inviteVoters } from "#functions/votes/session/open/invite-voters.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { inviteVoters } from "#functions/votes/session/open/invite-voters.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";

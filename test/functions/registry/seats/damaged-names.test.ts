@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { withoutWrites } from "#test/support/refusals.ts";

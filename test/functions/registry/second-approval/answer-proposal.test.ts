@@ -6,7 +6,7 @@ import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { Unavailable } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { type Mail, MailRecord } from "#schemas/messaging/mail.ts";

@@ -1,17 +1,17 @@
 // @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
-import { loadRegistry } from "#functions/registry/import/load-registry.ts";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
+import { loadRegistry } from "#functions/registry/import/load-registry.handler.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { sessionOpeningDigest } from "#schemas/rules/votes/session-digests.rules.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";

@@ -3,7 +3,7 @@
 import { afterEach, expect, it } from "vitest";
 import { buildPersonWrites, buildSeatWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";

@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
-import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
+import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.handler.ts";
 import { addSeconds, endOfDay } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { cutOff, sweepLater } from "#test/support/cut-off.ts";

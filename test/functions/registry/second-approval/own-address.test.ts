@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
 import { aSeatRequest } from "#test/support/a-request.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";

@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
-import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
+import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { findBlock } from "#schemas/rules/blocks.rules.ts";

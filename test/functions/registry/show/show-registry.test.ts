@@ -2,8 +2,8 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
-import { showSection } from "#functions/registry/show/show-section.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
+import { showSection } from "#functions/registry/show/show-section.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";
+import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.handler.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,11 +1,11 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
-import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
+import { enterRegulation } from "#functions/registry/vote-regulations/enter-regulation.handler.ts";
 import { simulateRegulation } from "#functions/registry/vote-regulations/simulate-regulation.ts";
-import { withdrawRegulation } from "#functions/registry/vote-regulations/withdraw-regulation.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
+import { withdrawRegulation } from "#functions/registry/vote-regulations/withdraw-regulation.handler.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

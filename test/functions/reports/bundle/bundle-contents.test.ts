@@ -5,8 +5,8 @@ import { loadUploadDestination } from "#functions/nominations/documents/upload-d
 import { loadUnsignedBallots } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { listBundleFolders } from "#functions/reports/bundle/bundle-contents.ts";
-import { collectSignedMinutes } from "#functions/votes/minutes/collect-signed-minutes.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { collectSignedMinutes } from "#functions/votes/minutes/collect-signed-minutes.handler.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { parse } from "node-html-parser";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
-import { exportRecords } from "#functions/reports/export/export-records.ts";
+import { exportRecords } from "#functions/reports/export/export-records.handler.ts";
 import { writeExport } from "#infra/export/write-export.ts";
 import { ExportRecordsInput, type ExportScope } from "#schemas/documents/export.ts";
 import { type ExportedFiles, readExport } from "#test/journeys/export/exported-files.ts";

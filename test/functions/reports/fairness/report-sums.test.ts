@@ -5,7 +5,7 @@ import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { buildFairnessReport } from "#functions/reports/fairness/fairness-report.rules.ts";
 import { parseFairnessPeriod } from "#functions/reports/fairness/period.rules.ts";
-import { loadFairnessData } from "#functions/reports/fairness/show-report.ts";
+import { loadFairnessData } from "#functions/reports/fairness/show-report.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { awardSumKey } from "#schemas/rules/fairness-sums.rules.ts";

@@ -2,7 +2,7 @@ import { read, utils } from "@e965/xlsx";
 import { describe, expect, it } from "vitest";
 import { buildFairnessReport } from "#functions/reports/fairness/fairness-report.rules.ts";
 import { parseFairnessPeriod } from "#functions/reports/fairness/period.rules.ts";
-import { loadFairnessData, showFairnessReport } from "#functions/reports/fairness/show-report.ts";
+import { loadFairnessData, showFairnessReport } from "#functions/reports/fairness/show-report.handler.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { aViewer, aPageRequest } from "#test/support/a-request.ts";

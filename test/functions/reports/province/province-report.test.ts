@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { writeDocument } from "#functions/adapters/office/write-document.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { downloadProvinceReport } from "#functions/reports/province/download-province-report.ts";
+import { downloadProvinceReport } from "#functions/reports/province/download-province-report.handler.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range, unitName } from "#test/support/bloc-fixture.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { formatResultsProse } from "#functions/reports/results/results-prose.rules.ts";
-import { loadResultsReport } from "#functions/reports/results/show-results.ts";
+import { loadResultsReport } from "#functions/reports/results/show-results.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { StageOutcome } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

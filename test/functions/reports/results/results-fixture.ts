@@ -3,7 +3,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { writeDocument } from "#functions/adapters/office/write-document.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import { showResults } from "#functions/reports/results/show-results.ts";
+import { showResults } from "#functions/reports/results/show-results.handler.ts";
 import { loadGroupsOf2021 } from "#infra/scenarios/season/clusters.ts";
 import { type PlannedNomination, planSeason } from "#infra/scenarios/season/plan-season.ts";
 import { buildSeasonRegistry } from "#infra/scenarios/season/season-registry.ts";

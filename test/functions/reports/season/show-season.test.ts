@@ -2,11 +2,11 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { htmlReply } from "#functions/platform/reply.ts";
 import { ForecastPage } from "#functions/reports/season/forecast.page.tsx";
 import { showForecast } from "#functions/reports/season/show-forecast.ts";
-import { showSeason } from "#functions/reports/season/show-season.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { toHeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

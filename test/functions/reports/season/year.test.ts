@@ -4,7 +4,7 @@ import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { showSeason } from "#functions/reports/season/show-season.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Season } from "#schemas/registry/registry.ts";

@@ -3,7 +3,7 @@
 import { DynamoDBClient, ScanCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

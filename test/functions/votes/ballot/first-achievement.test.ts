@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { findFirstAchievement } from "#functions/nominations/achievement-report/merit.rules.ts";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

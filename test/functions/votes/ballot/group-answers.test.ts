@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { takesGroupAnswers } from "#functions/votes/ballot/groups/groups.rules.ts";
 import { loadBallotPaper } from "#functions/votes/ballot/groups/load-ballot-paper.ts";
-import { askByBallot } from "#functions/votes/ballot/requests/ask-by-ballot.ts";
+import { askByBallot } from "#functions/votes/ballot/requests/ask-by-ballot.handler.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

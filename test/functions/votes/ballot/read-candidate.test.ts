@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
-import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.ts";
+import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.handler.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from "vitest";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.ts";
-import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.ts";
+import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
+import { openOwnBallot } from "#functions/votes/ballot/open-own-ballot.handler.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
 import { inviteAtNewAddress } from "#functions/votes/seats/invite-at-new-address.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from "vitest";
-import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.ts";
+import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";

@@ -2,12 +2,12 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { watchOperation } from "#functions/jobs/watch-operation.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { buildNoReviewerAlerts } from "#functions/nominations/dossier/recipients.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
-import { askChair } from "#functions/votes/tie/ask-chair.ts";
-import { decideTie } from "#functions/votes/tie/decide-tie.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
+import { askChair } from "#functions/votes/tie/ask-chair.handler.ts";
+import { decideTie } from "#functions/votes/tie/decide-tie.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { routes } from "#schemas/routes/routes.ts";

@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
-import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
-import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
+import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.handler.ts";
+import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";

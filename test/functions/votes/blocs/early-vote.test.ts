@@ -1,16 +1,16 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { showHome } from "#functions/home/show-home.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
 import { loadTurns } from "#functions/nominations/turn/load-turns.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.ts";
-import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.handler.ts";
+import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.handler.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

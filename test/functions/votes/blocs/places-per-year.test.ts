@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { listClusterYears } from "#functions/adapters/dynamodb/migrations/list-cluster-years.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { loadMeetingChoices } from "#functions/votes/bloc-meeting/meeting-context.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { stageRecordFor } from "#test/support/a-nomination.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";

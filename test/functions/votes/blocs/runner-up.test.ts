@@ -3,9 +3,9 @@ import { describeDossier } from "#functions/desk/board/desk-row.rules.ts";
 import { describeSentDossiers } from "#functions/home/sent.rules.ts";
 import { nominationFactsBlock } from "#functions/nominations/dossier/nomination.mails.ts";
 import { SummaryCard } from "#functions/nominations/dossier/view/summary-card.page.tsx";
-import { listNominations } from "#functions/nominations/list/list-nominations.ts";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { htmlReply } from "#functions/platform/reply.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { blocFixture, type BlocFixture, blocSeason } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 

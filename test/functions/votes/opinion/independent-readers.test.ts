@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
-import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.ts";
+import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";

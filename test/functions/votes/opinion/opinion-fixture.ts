@@ -1,10 +1,10 @@
 import { s3DossierFiles } from "#functions/adapters/s3/s3-dossier-files.ts";
 import { systemRandom } from "#functions/adapters/system.ts";
-import { checkFile } from "#functions/nominations/documents/check-file.ts";
+import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import type { DossierFileStore } from "#functions/ports/files.ts";
-import { enterOpinionRoute } from "#functions/votes/opinion/enter-opinion.ts";
-import { listOpinions } from "#functions/votes/opinion/list-opinions.ts";
-import { showOwnOpinion } from "#functions/votes/opinion/show-own-opinion.ts";
+import { enterOpinionRoute } from "#functions/votes/opinion/enter-opinion.handler.ts";
+import { listOpinions } from "#functions/votes/opinion/list-opinions.handler.ts";
+import { showOwnOpinion } from "#functions/votes/opinion/show-own-opinion.handler.ts";
 import type { FileInspection } from "#schemas/files/inspection.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

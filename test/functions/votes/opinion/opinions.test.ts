@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { recordReading } from "#functions/votes/opinion/record-reading.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

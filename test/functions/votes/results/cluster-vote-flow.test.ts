@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
-import { tallySession } from "#functions/votes/results/tally-session.ts";
+import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";

@@ -2,9 +2,9 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { reconcileNomination } from "#functions/nominations/stages/reconcile-nomination.ts";
-import { announceResult } from "#functions/votes/results/announce-result.ts";
-import { tallySession } from "#functions/votes/results/tally-session.ts";
-import { inviteVoters } from "#functions/votes/session/open/invite-voters.ts";
+import { announceResult } from "#functions/votes/results/announce-result.handler.ts";
+import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
+import { inviteVoters } from "#functions/votes/session/open/invite-voters.handler.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { withEveryFault } from "#test/support/fault-injection.ts";

@@ -3,11 +3,11 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as sessionApi } from "#functions/api/show-session.ts";
 import { checkAnnouncedResults } from "#functions/audit/checks/check-announced.rules.ts";
-import { showHome } from "#functions/home/show-home.ts";
-import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
+import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.handler.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
 import { undecidedMail } from "#functions/votes/results/undecided.mails.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

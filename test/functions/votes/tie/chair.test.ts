@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
 import { remainingFlagPlaces } from "#functions/votes/session/places.rules.ts";
-import { decideTie } from "#functions/votes/tie/decide-tie.ts";
+import { decideTie } from "#functions/votes/tie/decide-tie.handler.ts";
 import { loadTieOffice } from "#functions/votes/tie/tie-breaker.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

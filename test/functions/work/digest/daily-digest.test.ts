@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showPendingReviews } from "#functions/home/show-waiting.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { aReviewRequest, linkRequestBuilder } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { buildProvinceNotice } from "#functions/decisions/issue/province-notice.mails.ts";
-import { closeNomination } from "#functions/nomination-steps/close-nomination.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";

@@ -2,11 +2,11 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sendReminders } from "#functions/desk/actions/remind.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { endSeat } from "#functions/registry/seats/end-role/end-seat.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

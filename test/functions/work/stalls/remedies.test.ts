@@ -2,16 +2,16 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.ts";
-import { reassignStage } from "#functions/desk/actions/reassign-stage.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
+import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
+import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
 import { recordAwaitedApprovals } from "#functions/jobs/record-awaited-approvals.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { awaitRevision } from "#functions/nomination-steps/await-revision.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { buildStall } from "#functions/work/stalls/stall.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

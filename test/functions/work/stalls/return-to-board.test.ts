@@ -1,12 +1,12 @@
 // @module-tag premerge
 
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.ts";
-import { confirmCopy } from "#functions/decisions/external/confirm-copy.ts";
-import { fileCopy } from "#functions/decisions/external/file-copy.ts";
-import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.ts";
+import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
+import { confirmCopy } from "#functions/decisions/external/confirm-copy.handler.ts";
+import { fileCopy } from "#functions/decisions/external/file-copy.handler.ts";
+import { refuseNomination } from "#functions/desk/actions/refuse/refuse-nomination.handler.ts";
 import { addToDecision } from "#functions/nominations/documents/decision-copy.ts";
-import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.ts";
+import { withdrawProposal } from "#functions/registry/second-approval/withdraw-proposal.handler.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { officeFixture } from "#test/functions/decisions/external/office-fixture.ts";
 import { aScan } from "#test/functions/decisions/external/papers.ts";

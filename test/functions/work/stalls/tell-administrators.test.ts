@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { recordBounce } from "#functions/jobs/email/record-bounce.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { recordBounce } from "#functions/jobs/email/record-bounce.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { dailyDigestId } from "#functions/work/digest/daily-digest.mails.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

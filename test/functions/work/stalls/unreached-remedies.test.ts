@@ -2,9 +2,9 @@
 
 import { parse } from "node-html-parser";
 import { expect, it, onTestFinished } from "vitest";
-import { showDecision } from "#functions/decisions/record/show-decision.ts";
-import { requestSignature } from "#functions/decisions/sign/request-signature.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { buildStall } from "#functions/work/stalls/stall.rules.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";

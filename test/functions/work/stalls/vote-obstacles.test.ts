@@ -2,12 +2,12 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";

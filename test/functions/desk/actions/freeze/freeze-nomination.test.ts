@@ -2,12 +2,12 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
-import { showDesk } from "#functions/desk/board/show-desk.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { escalateStage } from "#functions/nomination-steps/escalate-stage.ts";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { escalateStage } from "#functions/nomination-steps/escalate-stage.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
-import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
 import { concernsFixture, id } from "#test/functions/nominations/concerns/concerns-fixture.ts";

@@ -1,14 +1,14 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
-import { confirmByLink } from "#functions/nominations/achievement-report/assisted-writing/confirm-by-link.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.handler.ts";
+import { confirmByLink } from "#functions/nominations/achievement-report/assisted-writing/confirm-by-link.handler.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { FactName } from "#schemas/nominations/assisted-writing.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

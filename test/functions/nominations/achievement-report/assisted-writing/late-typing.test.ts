@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
+import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.handler.ts";
 import { writtenByRows } from "#functions/nominations/achievement-report/writing.messages.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";

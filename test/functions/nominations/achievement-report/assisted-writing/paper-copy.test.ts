@@ -1,17 +1,17 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openStage } from "#functions/nomination-steps/open-stage.ts";
-import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.ts";
-import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
+import { askToConfirm } from "#functions/nominations/achievement-report/assisted-writing/ask-to-confirm.handler.ts";
+import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
 import { writtenByRows } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { listConfirmableFacts } from "#functions/nominations/achievement-report/writing.rules.ts";
 import { findSeparateReason } from "#functions/nominations/review/list/review-queue.rules.ts";
-import { startNomination } from "#functions/nominations/start/start-nomination.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { handleQuestionsPage } from "#functions/tracking/questions/handle-questions-page.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";

@@ -2,7 +2,7 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.ts";
+import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
 import { sendReminders } from "#functions/desk/actions/remind.ts";
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";

@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
-import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.ts";
+import { withdrawNomination } from "#functions/withdrawals/withdraw-nomination.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { isSummaryTrue } from "#schemas/rules/history-summary.rules.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";

@@ -2,11 +2,11 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.ts";
-import { confirmReport } from "#functions/nominations/achievement-report/head-confirmation/confirm-report.ts";
-import { manageReportConfirmation } from "#functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.ts";
-import { submitNomination } from "#functions/nominations/submit/submit-nomination.ts";
-import { showDossier } from "#functions/tracking/show-dossier.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { confirmReport } from "#functions/nominations/achievement-report/head-confirmation/confirm-report.handler.ts";
+import { manageReportConfirmation } from "#functions/nominations/achievement-report/head-confirmation/manage-report-confirmation.handler.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";

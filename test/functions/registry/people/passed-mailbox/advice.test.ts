@@ -1,8 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { correctPerson } from "#functions/registry/people/correct-person.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
+import { correctPerson } from "#functions/registry/people/correct-person.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";

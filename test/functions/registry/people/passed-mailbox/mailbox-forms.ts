@@ -1,6 +1,6 @@
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -2,9 +2,9 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { managePasskeys } from "#functions/registry/people/passkeys/manage-passkeys.ts";
+import { managePasskeys } from "#functions/registry/people/passkeys/manage-passkeys.handler.ts";
 import { ownPasskeysMessages } from "#functions/registry/people/passkeys/passkeys.messages.ts";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anAuthenticator } from "#test/support/an-authenticator.ts";
 import { cutOff, listQueuedRecipients } from "#test/support/cut-off.ts";

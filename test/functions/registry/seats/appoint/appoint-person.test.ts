@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { verifySeats } from "#functions/audit/verify/verify-seats.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
-import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.ts";
+import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";

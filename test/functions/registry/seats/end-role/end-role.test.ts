@@ -1,10 +1,10 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { endRole } from "#functions/registry/seats/end-role/end-role.handler.ts";
 import { vacancyAfterLeaving } from "#functions/registry/seats/end-role/end-role.rules.ts";
-import { endRole } from "#functions/registry/seats/end-role/end-role.ts";
-import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.ts";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { showSeatLog } from "#functions/registry/seats/log/show-seat-log.handler.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";

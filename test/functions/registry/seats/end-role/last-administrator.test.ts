@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { answerProposal } from "#functions/registry/second-approval/answer-proposal.ts";
+import { answerProposal } from "#functions/registry/second-approval/answer-proposal.handler.ts";
 import { proposeChange } from "#functions/registry/second-approval/propose-change.ts";
 import { administratorSeat } from "#schemas/work/obligation.ts";
 import { aSeatRequest } from "#test/support/a-request.ts";

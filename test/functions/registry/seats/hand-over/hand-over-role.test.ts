@@ -3,8 +3,8 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
-import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.ts";
-import { showRegistry } from "#functions/registry/show/show-registry.ts";
+import { handOverRole } from "#functions/registry/seats/hand-over/hand-over-role.handler.ts";
+import { showRegistry } from "#functions/registry/show/show-registry.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";

@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { recountSession } from "#functions/audit/verify/verify-nominations.ts";
-import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.ts";
+import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { loseRace, withoutWrites } from "#test/support/refusals.ts";

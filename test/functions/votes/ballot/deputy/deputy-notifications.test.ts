@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
-import { remindVoters } from "#functions/votes/session/manage/remind-voters.ts";
+import { remindVoters } from "#functions/votes/session/manage/remind-voters.handler.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { expect, it, onTestFinished } from "vitest";
-import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.ts";
+import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { aRound } from "#test/support/a-result.ts";
 import { anId } from "#test/support/a-session.ts";

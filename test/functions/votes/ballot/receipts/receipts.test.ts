@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.ts";
+import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.handler.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

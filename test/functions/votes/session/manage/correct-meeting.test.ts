@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
-import { correctMeeting } from "#functions/votes/session/manage/correct-meeting.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
+import { correctMeeting } from "#functions/votes/session/manage/correct-meeting.handler.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import { sessionOpeningDigest } from "#schemas/rules/votes/session-digests.rules.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -4,12 +4,12 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { reconcileSessions } from "#functions/jobs/reconcile-workflows.ts";
 import { Forbidden, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
-import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.ts";
-import { closeSessionRoute } from "#functions/votes/session/manage/close-session.ts";
-import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.ts";
-import { remindVotersRoute } from "#functions/votes/session/manage/remind-voters.ts";
+import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.handler.ts";
+import { closeSessionRoute } from "#functions/votes/session/manage/close-session.handler.ts";
+import { extendSessionRoute } from "#functions/votes/session/manage/extend-session.handler.ts";
+import { remindVotersRoute } from "#functions/votes/session/manage/remind-voters.handler.ts";
 import { sessionActionMessages } from "#functions/votes/session/manage/session-actions.messages.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";

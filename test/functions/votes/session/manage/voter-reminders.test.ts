@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { remindVotersRoute } from "#functions/votes/session/manage/remind-voters.ts";
+import { remindVotersRoute } from "#functions/votes/session/manage/remind-voters.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aSignedInRequest, aBallotRequest } from "#test/support/a-request.ts";

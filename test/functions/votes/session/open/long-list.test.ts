@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished } from "vitest";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

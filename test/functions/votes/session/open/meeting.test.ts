@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
 import { resolveVoteRule } from "#functions/votes/session/applicable-rule.rules.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { sessionOpeningDigest } from "#schemas/rules/votes/session-digests.rules.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

@@ -3,10 +3,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SessionResponse, showSession as showSessionJson } from "#functions/api/show-session.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
-import { printMinutes } from "#functions/votes/minutes/print-minutes.ts";
-import { openSessionRoute } from "#functions/votes/session/open/open-session.ts";
-import { listSessions } from "#functions/votes/session/view/list-sessions.ts";
-import { showSession } from "#functions/votes/session/view/show-session.ts";
+import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
+import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
+import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
