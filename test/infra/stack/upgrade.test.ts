@@ -40,6 +40,7 @@ const oneStepReleases = [
   "39da517b",
   "5c670c59",
   "d97e5c19",
+  "c31de4e1",
 ];
 const oneDeployment = { obstacles: [] };
 

@@ -33,6 +33,7 @@ const archivedAt = {
   "format-16-open-vote": "2022-10-18T02:36:24Z",
   "format-17-open-vote": "2022-10-10T02:41:08Z",
   "format-18-open-vote": "2022-10-10T02:39:51Z",
+  "format-19-open-vote": "2022-10-10T02:39:11Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;

@@ -13,6 +13,7 @@ it.each([
   { name: "format-16-open-vote", what: "the council's day and a missed deadline", pageCount: 3 },
   { name: "format-17-open-vote", what: "a tidied name and a reworded post", pageCount: 4 },
   { name: "format-18-open-vote", what: "a waiting correction, reused papers and a kept mailbox", pageCount: 5 },
+  { name: "format-19-open-vote", what: "an old Word file, one file as two papers, and blank papers", pageCount: 2 },
 ] as const)("$name shows $what as its release did", async ({ name, pageCount }) => {
   await using folder = await unpackOldFolder(name);
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
