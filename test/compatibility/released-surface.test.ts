@@ -10,17 +10,12 @@ import { expandRoutes } from "#infra/routing/routes.ts";
 import { LinkPurpose } from "#schemas/auth/link.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { importClosure } from "./import-closure.ts";
-import { listRecordedReleases } from "./recorded/steps.ts";
 import { released } from "./released.ts";
 import { schemaFacts } from "./schema-facts.ts";
 
 const root = join(import.meta.dirname, "../..");
 
 const codeReachedFrom = (file: string): string => [...importClosure(join(root, file)).values()].join("\n");
-
-it("lists every release that has a recording", () => {
-  expect(released.releases.toSorted()).toEqual(listRecordedReleases().toSorted());
-});
 
 describe("released commands", () => {
   const { scripts } = z
@@ -92,7 +87,7 @@ describe("released routes", () => {
     return new RegExp(`\`${prefix}-\\$\\{|"${prefix}-?"`);
   };
 
-  /** The table now offers everybody, as `?ticked=all` did. The recordings replay that request. */
+  /** The table now offers everybody, as `?ticked=all` did. */
   const isNowDefault = (route: string, field: string) =>
     route === "GET /review/{link}/{nomination}" && field === "ticked";
 

@@ -6,7 +6,6 @@ const read = (name: string): string => readFileSync(join(import.meta.dirname, na
 const readLines = (name: string): readonly string[] => read(name).trimEnd().split("\n");
 
 const Released = z.strictObject({
-  releases: z.array(z.string()),
   /** npm scripts, each with its flags. */
   commands: z.record(z.string(), z.array(z.string())),
   hostVariables: z.array(z.string()),

@@ -93,7 +93,7 @@ it("shows where a dossier waits and waited, with its votes and its decision", as
 it("finishes and shows an execution that began when every stage was `Open stage`", async () => {
   await using host = await startSeasonHost();
   const call = createAwsCaller({ url: host.endpoints.states, name: "states", target: "AWSStepFunctions" }, host.access);
-  const released = readFileSync(new URL("../compatibility/nomination-open-stage.asl.json", import.meta.url), "utf8");
+  const released = readFileSync(new URL("./nomination-open-stage.asl.json", import.meta.url), "utf8");
   const definition = released.replaceAll(/\$\{(\w+)Arn\}/gu, (_, task: string) => functionArn(task));
   await call("UpdateStateMachine", { stateMachineArn: machineArn("nomination"), definition });
   const run = createRun();
