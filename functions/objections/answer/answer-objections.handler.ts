@@ -11,7 +11,7 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
-import { objectionAnswerForm } from "./answer.rules.ts";
+import { objectionAnswerForm, withObjectionTexts } from "./answer.rules.ts";
 import { saveObjectionAnswer } from "./save-answer.ts";
 
 const dependencies = [
@@ -37,19 +37,20 @@ export async function answerObjections(
       deps.nominations.listEvents(nomination.id),
     ]);
     const open = objections.filter(({ answeredAt }) => answeredAt === undefined);
-    const blank = objectionAnswerForm(pageContext.language, open.length).blank();
-    const answered = extractAnsweredObjections(events);
+    const blank = objectionAnswerForm(pageContext.language, open).blank();
+    const answered = withObjectionTexts(extractAnsweredObjections(events), objections);
     return { nomination, open, answered, form: blank };
   };
   const props = await loadProps();
   if (method === "GET") return htmlReply(pageContext, AnswerObjectionsPage, props);
 
   const shown = Number(form.get("shown"));
-  const parsed = objectionAnswerForm(pageContext.language, props.open.length).parse(form);
+  const parsed = objectionAnswerForm(pageContext.language, props.open).parse(form);
   if (parsed.values) {
     const { finding, answer = objectionAnswerMessages.vi.vague, all = false } = parsed.values;
     const by = { person: viewer.person, seat };
-    if (await saveObjectionAnswer(deps, nomination.id, by, shown, { finding, answer, all })) {
+    const range = { first: shown, last: all ? Number(form.get("lastShown")) : shown };
+    if (await saveObjectionAnswer(deps, nomination.id, by, range, { finding, answer })) {
       await alignSignatureDeadline(deps, nomination.decisionId);
       const areAllAnswered = (await deps.nominations.listObjections(nomination.id)).every(
         ({ answeredAt }) => answeredAt,

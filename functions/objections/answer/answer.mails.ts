@@ -1,5 +1,6 @@
 import { awardName } from "#functions/nominations/dossier/nomination.mails.ts";
 import { objectionMessages } from "#functions/nominations/dossier/objections.messages.ts";
+import { describeWhoKnowsObjector } from "#functions/nominations/dossier/objections.rules.ts";
 import { paragraph, renderMailBody } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -37,6 +38,6 @@ export const objectionAnswerMail = (
       label: "Xem danh sách đang lấy ý kiến",
       url: `${response.publicUrl}${routes.nominees()}`,
     },
-    paragraph("Không ai ngoài Ban Tổ chức cán bộ biết tên và địa chỉ thư của ông/bà. Ông/bà không cần làm gì thêm."),
+    paragraph(`${describeWhoKnowsObjector(nomination, "vi")} Ông/bà không cần làm gì thêm.`),
   ]),
 });

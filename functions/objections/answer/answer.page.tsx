@@ -1,4 +1,5 @@
-import type { AnsweredObjection } from "#functions/nominations/dossier/objections.rules.ts";
+import { objectionMessages } from "#functions/nominations/dossier/objections.messages.ts";
+import { type AnsweredObjection, hidesObjectors } from "#functions/nominations/dossier/objections.rules.ts";
 import { ObjectionList } from "#functions/nominations/dossier/view/questions.page.tsx";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
@@ -16,7 +17,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
-import type { objectionAnswerForm } from "./answer.rules.ts";
+import { type objectionAnswerForm, selectShownObjections } from "./answer.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -28,7 +29,7 @@ type Props = {
   readonly isTooLate?: boolean;
 };
 
-/** Renders the oldest unanswered objection with its answer form, followed by the answered objections. */
+/** Renders the oldest unanswered objections with the answer form, followed by the answered objections. */
 export function AnswerObjectionsPage(props: Props) {
   const { language } = usePageContext();
   const { nomination, open, answered } = props;
@@ -70,25 +71,42 @@ type FormProps = Props & {
   readonly back: string;
 };
 
-function AnswerForm({ open, first, form, back }: FormProps) {
+function AnswerForm({ nomination, open, first, form, back }: FormProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = objectionAnswerMessages[language];
+  const shown = selectShownObjections(open);
+  const isUnnamed = hidesObjectors(nomination);
   return (
     <section aria-labelledby="objection">
       <h2 id="objection">{messages.waiting(open.length)}</h2>
-      <p class="as-typed">{first.text}</p>
-      <p class="hint">
-        {messages.from(first.name, first.email, formatDateTime(first.at, language))}. {messages.secret}
-      </p>
+      {shown.length < open.length && <p>{messages.firstOnly(shown.length)}</p>}
+      {shown.map((objection) => (
+        <OpenObjection objection={objection} isUnnamed={isUnnamed} />
+      ))}
+      <p class="hint">{isUnnamed ? messages.unnamed : messages.secret}</p>
       <ConfirmStep
         action={pagePathname(pageContext)}
         submitLabel={messages.act}
-        values={{ shown: String(first.number) }}
+        values={{ shown: String(first.number), lastShown: String((shown.at(-1) ?? first).number) }}
         back={{ href: back, label: messages.back }}
       >
         <FormFields form={form} />
       </ConfirmStep>
     </section>
+  );
+}
+
+function OpenObjection({ objection, isUnnamed }: { readonly objection: Objection; readonly isUnnamed: boolean }) {
+  const { language } = usePageContext();
+  const messages = objectionAnswerMessages[language];
+  const { number, name, email, text } = objection;
+  const at = formatDateTime(objection.at, language);
+  return (
+    <>
+      <h3>{objectionMessages[language].objection(number)}</h3>
+      <p class="as-typed">{text}</p>
+      <p class="hint">{isUnnamed ? messages.sentAt(at) : messages.from(name, email, at)}</p>
+    </>
   );
 }

@@ -11,24 +11,23 @@ import type { Objection, ObjectionFinding } from "#schemas/nominations/objection
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
 import { objectionAnswerMail } from "./answer.mails.ts";
-import { hasSameAnswer, selectObjectionsToAnswer } from "./answer.rules.ts";
+import { hasSameAnswer, type ObjectionRange, selectObjectionsToAnswer } from "./answer.rules.ts";
 
 type ObjectionAnswer = {
   readonly finding: ObjectionFinding;
   readonly answer: string;
-  readonly all: boolean;
 };
 
 /**
- * Stores and emails the answer to the objection shown, or to all unanswered ones. Answering the last one resumes the
- * nomination. Existing answers are never overwritten: returns false if the objection has a different one.
+ * Stores and emails the answer to the unanswered objections in the range. Answering the last one resumes the
+ * nomination. Existing answers are never overwritten: returns false if the first has a different one.
  */
 export async function saveObjectionAnswer(
   deps: Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">,
   id: Id,
   { person, seat }: { readonly person: Person; readonly seat: PersonRole },
-  shownNumber: number,
-  { finding, answer, all }: ObjectionAnswer,
+  range: ObjectionRange,
+  { finding, answer }: ObjectionAnswer,
 ): Promise<boolean> {
   const { clock, mailer, nominations, publicUrl, registry } = deps;
   const organisation = await registry.findOrganisation(seat.organisationId);
@@ -39,8 +38,8 @@ export async function saveObjectionAnswer(
     const before = await nominations.find(id);
     if (!before) throw new NotFound(`Nomination ${id} was not found`);
     const objections = await nominations.listObjections(id);
-    const answered = selectObjectionsToAnswer(objections, shownNumber, { all });
-    if (answered.length === 0) return hasSameAnswer(await nominations.listEvents(id), shownNumber, { finding, answer });
+    const answered = selectObjectionsToAnswer(objections, range);
+    if (answered.length === 0) return hasSameAnswer(await nominations.listEvents(id), range.first, { finding, answer });
 
     const at = clock.now();
     const actor = actorFromSeat(seat);
@@ -68,7 +67,7 @@ export async function saveObjectionAnswer(
 /** The event quotes the objection, unless that was found too vague. */
 function buildAnswerEvent(
   { number, text }: Objection,
-  { finding, answer, from }: Omit<ObjectionAnswer, "all"> & { readonly from: string },
+  { finding, answer, from }: ObjectionAnswer & { readonly from: string },
   { at, actor }: Pick<NewEvent, "actor" | "at">,
 ): NewEvent {
   const facts = { to: String(number), finding, answer, from, ...(finding !== "vague" && { objection: text }) };

@@ -1,3 +1,4 @@
+import { describeWhoKnowsObjector } from "#functions/nominations/dossier/objections.rules.ts";
 import { SubmitScope, Button } from "#functions/platform/components/forms/button.tsx";
 import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { HelpLine } from "#functions/platform/components/help-line.tsx";
@@ -43,7 +44,9 @@ export function ObjectionFormPage({ nomination, unit, form }: Props) {
       />
       <form method="post" action={pagePathname(pageContext)}>
         <FormFields form={form} />
-        <p>{messages.seen}</p>
+        <p>
+          {describeWhoKnowsObjector(nomination, language)} {messages.readers}
+        </p>
         <div class="acts">
           <SubmitScope action={pagePathname(pageContext)}>
             <Button>{messages.act}</Button>

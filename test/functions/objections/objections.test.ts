@@ -181,6 +181,45 @@ describe("an objection", () => {
     expect(await whoLearns(objector.name)).toEqual([]);
     const toOthers = deps.mails.filter(({ to }) => to.email !== objector.email);
     expect(JSON.stringify(toOthers)).not.toMatch(/Trần Thị Lo|lo@dan/u);
+    expect(mailsOfKind("objection-answered")[0]?.text).toContain(
+      "Chỉ Ban Tổ chức cán bộ và các quản trị viên biết tên",
+    );
+  });
+
+  it("to a collective of the national Alliance names its author to nobody, as its form and its answer say", async () => {
+    const before = await deps.nomination(1);
+    const nominee = { ...before.nominee, organisationId: "lien-minh-htx-viet-nam" };
+    await deps.nominations.save({ before, after: { ...before, nominee }, events: [] });
+    const promise = "Không trang nào hiện tên và địa chỉ thư";
+    expect((await aBrowser()()).text).toContain(promise);
+    await submitObjection();
+    await submitObjection({ email: "khac@dan.example" });
+
+    const { text } = await answer();
+    expect(text).toContain(objectionText);
+    expect(text).not.toMatch(/Trần Thị Lo|@dan/u);
+    await answer({ shown: "1", finding: "vague" });
+    expect(mailsOfKind("objection-answered")[0]?.text).toContain(promise);
+  });
+
+  it("is answered with all others only if the page showed it", async () => {
+    for (const name of ["a", "b"]) await submitObjection({ email: `${name}@dan.example`, what: `Ý kiến của ${name}` });
+    const page = await answer();
+    expect(page.text).toMatch(/Ý kiến của a.*Ý kiến của b.*cả 2 ý kiến ở trên.*chỉ dành cho ý kiến số 1/u);
+    const lastShown = page.hidden("lastShown");
+    await submitObjection();
+
+    await answer({ shown: "1", lastShown, finding: "vague", all: "yes" });
+
+    expect(mailsOfKind("objection-answered").map(({ to }) => to.email)).toEqual(["a@dan.example", "b@dan.example"]);
+    expect(isFrozen(await deps.nomination(1))).toBe(true);
+    expect((await answer()).text).toMatch(/còn nợ lương.*Đã trả lời.*Ý kiến của a.*Ý kiến của b/u);
+  });
+
+  it("is answered alone by a form that does not say which others it showed", async () => {
+    for (const email of ["a@dan.example", "b@dan.example"]) await submitObjection({ email });
+    await answer({ shown: "1", finding: "vague", all: "yes" });
+    expect(mailsOfKind("objection-answered")).toHaveLength(1);
   });
 
   it("can be dismissed as vague, singly or in bulk, which hides its text from other readers", async () => {
@@ -188,7 +227,7 @@ describe("an objection", () => {
     for (const email of people) expect(await submitObjection({ email, what: `Đồ ${email}` })).toBe("sent");
     await answer({ shown: "2", finding: "vague" });
     expect(isFrozen(await deps.nomination(1))).toBe(true);
-    await answer({ shown: "1", finding: "vague", all: "yes" });
+    await answer({ shown: "1", lastShown: "3", finding: "vague", all: "yes" });
     expect(isFrozen(await deps.nomination(1))).toBe(false);
     expect(
       mailsOfKind("objection-answered")
