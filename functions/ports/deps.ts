@@ -145,6 +145,7 @@ export type Deps = {
   readonly registry: Registry;
   readonly importRegistryFile: RegistryImporter;
   readonly registrySheets: RegistrySheetStore;
+  readonly hasOwnSeal: () => Promise<boolean>;
   /** Undefined with the sample seal, which needs no validation. */
   readonly sealCheck: SealCheck | undefined;
   /** Returns a PKCS #10 request for the key that signs decisions, in PEM. */

@@ -86,8 +86,8 @@ export const deployOptionNames: readonly string[] = [
   "twoSteps",
 ];
 
-/** The sample seal serves until the Alliance provides its own seal and certificate. */
-export const defaultSettings = { sealMode: "mock", mailTls: "require" } as const;
+/** A real stack's decisions are real, so the office signs them unless the operator chooses otherwise. */
+export const defaultSettings = { sealMode: "external", mailTls: "require" } as const;
 
 /** Placeholder settings that are enough to synthesize the whole template. */
 export const sampleSettings: Settings = {

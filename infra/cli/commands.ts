@@ -34,7 +34,7 @@ Variables:
   OPERATOR_NAME, OPERATOR_CONTACT, HOSTING_COUNTRY  shown in the privacy notice
   PROVINCE     the one province served, until an administrator chooses
   SEAL_DIR     folder with the organisation's own seal and signing key
-  SEAL_MODE    external: the office signs decisions with a token or on paper
+  SEAL_MODE    external (a server's default): the office signs; mock: a sample seal
   TSA_URL      RFC 3161 timestamp authority for signatures (optional)
   TRUSTED_PROXIES  addresses of proxies whose X-Forwarded-For names the visitor
 
@@ -265,7 +265,7 @@ Settings, as -c name=value or as variables:
   certificateArn  CERTIFICATE_ARN  its ACM certificate, in the same region
   restoredTable   RESTORED_TABLE   a restored work table to use (optional)
   publicUrl   PUBLIC_URL   https address of a proxy, instead of hostName (optional)
-  sealMode    SEAL_MODE    mock, configured or external (optional)
+  sealMode    SEAL_MODE    external (default), configured or mock
   tsaUrl      TSA_URL      RFC 3161 timestamp authority (optional)
   mailTls     MAIL_TLS     require or optional: TLS to the recipient's server (optional)
   trustedProxies  TRUSTED_PROXIES  addresses or ranges of proxies in front of the API (optional)`,

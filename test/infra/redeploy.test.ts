@@ -105,6 +105,15 @@ describe("a later deployment", () => {
     expect(JSON.parse(aws.outputs["Settings"]!)).toEqual({ ...settings, sealMode: "external" });
   });
 
+  it("ends the sample seal of a stack that never chose it, and says so", async () => {
+    for (const name of stackNames) applyTemplate(aws, name, imitation.synthesise({ ...settings, sealMode: "mock" }));
+    aws.outputs["Settings"] = aws.outputs["Settings"]!.replace('"sealMode":"mock",', "");
+
+    expect(await expectSuccess()).toContain('- sealMode: from "mock" to "external"');
+    expect(valuesOf("SEAL_MODE")).toEqual(["external"]);
+    expect(await expectSuccess()).toContain("changes no setting");
+  });
+
   it("clears a setting by an empty flag, although its variable is set", async () => {
     const said = await expectSuccess({ tsaUrl: "" }, { TSA_URL: "https://other.example" });
     expect(said).toContain('tsaUrl: from "https://tsa.example" to none');

@@ -50,6 +50,9 @@ export const drawSealedDecision = provide(
     ),
 );
 
+/** Provides whether the organisation has installed a seal of its own, in whichever mode the system runs now. */
+export const hasOwnSeal = provide("hasOwnSeal", () => async () => (await sealFiles()()).certificate !== undefined);
+
 async function loadSealImages() {
   const { seal, signature } = await sealFiles()();
   return { ...(seal && { seal }), ...(signature && { signature }) };

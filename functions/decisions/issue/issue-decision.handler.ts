@@ -38,6 +38,7 @@ const dependencies = [
   providers.clock,
   providers.decisions,
   providers.hasher,
+  providers.hasOwnSeal,
   providers.issued,
   providers.mode,
   providers.numbers,
@@ -167,8 +168,8 @@ async function findArchivedFile(deps: ArchiveDeps, { id, number, date }: Numbere
 
 /** Draws and signs the PDF. If the office has signed the decision elsewhere, the PDF is an unsealed record copy. */
 async function createFile(deps: IssueDeps, decision: DecisionToIssue, retainUntil: Instant) {
-  const { number, approval, signedCopy } = decision;
-  const mode = signedCopy ? "external" : deps.mode;
+  const { number, approval } = decision;
+  const mode = await findIssueMode(deps, decision);
   const isRecordCopy = mode === "external";
   if (isRecordCopy) await lockSignedCopy(deps, decision, retainUntil);
 
@@ -179,6 +180,15 @@ async function createFile(deps: IssueDeps, decision: DecisionToIssue, retainUnti
   const reason = `${purpose} Quyết định số ${formatDecisionNumber(number)}, đã được phê duyệt lúc ${approval.at}`;
   const bytes = await deps.sign({ bytes: unsigned, at: deps.clock.now(), reason, isRecordCopy });
   return { paper, bytes };
+}
+
+/**
+ * A number cannot be given back, so a decision that was numbered under the sample seal ends as the sample that its
+ * signer approved, even if the office signs by now. With an own seal it may have been approved as real, and must wait.
+ */
+async function findIssueMode({ mode, hasOwnSeal }: IssueDeps, { signedCopy }: Decision): Promise<IssueDeps["mode"]> {
+  if (signedCopy) return "external";
+  return mode === "external" && !(await hasOwnSeal()) ? "mock" : mode;
 }
 
 async function lockSignedCopy(

@@ -20,6 +20,8 @@ export function listSettingChanges(state: InstallationState, settings: SettingVa
 
   const before: SettingValues = {
     ...defaultSettings,
+    // A stack that never chose has the default of its own release, which was `mock` before 0.19.0.
+    sealMode: readFunctionSettings(product.resources)["sealMode"] ?? defaultSettings.sealMode,
     ...(remembered ?? inferSettings(state, product.resources)),
     // The mail stack is ahead of the product's after a deployment that stopped between them.
     ...(mail?.mailTls !== undefined && { mailTls: mail.mailTls }),
@@ -53,7 +55,7 @@ export function checkOmittedSettings(
 
   const isAddressChosen = isRenameConfirmed || "hostName" in given || "publicUrl" in given;
   const chosen = { ...(isAddressChosen && noAddress), ...given };
-  const omitted = listSettingChanges(state, {}).filter(({ name }) => !(name in chosen));
+  const omitted = listSettingChanges(state, {}).filter((change) => !(change.name in chosen) && !endsSampleSeal(change));
   if (omitted.length === 0) return [];
 
   const damaged = omitted.filter(({ from }) => isDamaged(from));
@@ -70,6 +72,9 @@ export function checkOmittedSettings(
     ].join("\n"),
   );
 }
+
+/** The sample seal was the default, so the advice must not be to keep it. The deployment prints its end. */
+const endsSampleSeal = ({ name, from }: SettingChange): boolean => name === "sealMode" && from === "mock";
 
 /** Stops a value that was copied from such a stack's template, and so would pass for unchanged. */
 export function checkCopiedSettings(

@@ -13,6 +13,7 @@ export function addTrialStacks(app: App, bundlesFolder: string, { domain, maxMem
   const product = new SuyTonStack(app, trialStackName, {
     settings: {
       ...sampleSettings,
+      sealMode: "mock",
       ...(domain !== undefined && { domain, mailFrom: `Suy Tôn <trial@${domain}>` }),
     },
     bundlesFolder,

@@ -11,9 +11,11 @@ import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { demoStartMs } from "#infra/scenarios/demo/start-demo.ts";
 import { submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
-import { draftDecision, signByMail } from "#infra/scenarios/demo/steps/sign.ts";
+import { draftDecision } from "#infra/scenarios/demo/steps/sign.ts";
 import { issueSubmissionByMail } from "#infra/scenarios/demo/steps/submission.ts";
+import { approve, officeFor, todayOn } from "#test/journeys/decisions/office.ts";
 import { createDraftNomination } from "#test/journeys/support/create-nomination.ts";
+import { signAsProvince } from "#test/support/a-submission.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
 import { createTestFolder } from "../s3/test-store.ts";
 import { playWithDeliveredMail } from "./delivered-mail-only.ts";
@@ -32,7 +34,7 @@ function startAt(time: number, env: Record<string, string>) {
 
 const patience = { timeout: 60_000, interval: 500 };
 
-it("goes from the first email to a signed decision with delivered emails only", async () => {
+it("goes from the first email to a decision that the office signs, with delivered emails only", async () => {
   await using inbox = await startSmtpInbox();
   const [folder, port] = [await createTestFolder(), await findFreePort()];
   const [dataDir, site] = [join(folder, "data"), `http://127.0.0.1:${port}`];
@@ -113,8 +115,14 @@ it("goes from the first email to a signed decision with delivered emails only", 
   await draftDecision(site, demoUsers.desk, season, "MERIT_CHAIR");
   await vi.waitUntil(() => host.stderr().includes("432 4.3.2"), patience);
   inbox.refusals.clear();
-  await signByMail(site, demoUsers.chairman, "Bằng khen của Chủ tịch");
-  await pollUntil(
+  const server = { url: site, clock: { now: () => demoStartMs + 3_600_000 }, settled: () => Promise.resolve() };
+  const office = officeFor(server, await approve(server, demoUsers.chairman, demoUsers.desk));
+  const entry = { number: "1", date: todayOn(server) };
+  await office.draw(entry);
+  await office.upload(await signAsProvince(await office.download()));
+  await office.send(entry);
+  await office.confirm(demoUsers.administrator, entry);
+  const verified = await pollUntil(
     "the decision",
     async () => {
       const { text } = await admin.open("/verify/01/2022");
@@ -122,6 +130,7 @@ it("goes from the first email to a signed decision with delivered emails only", 
     },
     500,
   );
+  expect(verified).not.toMatch(/dấu mẫu|bản mẫu/iu);
   expect(await run("verify", "01/2022")).toContain("Everything fits");
   expect(await run("export", join(folder, "running"))).toMatch(/Exported 1 dossier, 1 decision\b/u);
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { VerifyRecordOutput } from "#schemas/audit/verification.ts";
 import { clientOptions } from "#schemas/runtime/aws-clients.ts";
+import type { Env } from "#schemas/runtime/env.ts";
 import type { ExternalS3 } from "#schemas/runtime/external-s3.ts";
 import { operator, type Access } from "../../access.ts";
 import { StartFailure } from "../../errors.ts";
@@ -12,12 +13,11 @@ import { localConfig } from "../local-config.ts";
 /** The `SEAL_DIR` folder with an organisation's own seal, and its signing key if it has one. */
 export type SealFolder = { readonly path: string; readonly key: KeyObject | undefined };
 
+type Variables = Readonly<Record<string, string | undefined>>;
+
 const sealFileNames = ["certificate.pem", "seal.png", "signature.png", "time-roots.pem"] as const;
 
-/**
- * Opens the `SEAL_DIR` folder. Returns undefined if it is not set, in which case the sample seal and certificate are
- * used.
- */
+/** Opens the `SEAL_DIR` folder. Returns undefined if it is not set. */
 export function openSealFolder(path = ""): SealFolder | undefined {
   if (path === "") return undefined;
   if (!existsSync(path)) throw new StartFailure(`SEAL_DIR is "${path}": there is no such folder`);
@@ -32,17 +32,22 @@ export function openSealFolder(path = ""): SealFolder | undefined {
 }
 
 /** Derives the functions' `SEAL_MODE` and `TSA_URL` from the environment, validating the URL. */
-export function readSealSettings(env: Readonly<Record<string, string | undefined>>) {
+export function readSealSettings(env: Variables): Pick<Env, "SEAL_MODE" | "TSA_URL"> {
   const tsaUrl = env["TSA_URL"] ?? "";
   if (tsaUrl !== "" && !z.url({ protocol: /^https?$/u }).safeParse(tsaUrl).success) {
     throw new StartFailure(`TSA_URL is "${tsaUrl}": it must be the URL of a timestamp authority`);
   }
-  const hasFolder = (env["SEAL_DIR"] ?? "") !== "";
   const mode = env["SEAL_MODE"] ?? "";
   if (!["", "mock", "configured", "external"].includes(mode))
-    throw new StartFailure(`SEAL_MODE is "${mode}": set it to external, or leave it out`);
-  const automaticMode = hasFolder ? "configured" : "mock";
-  return { SEAL_MODE: mode === "external" ? mode : automaticMode, TSA_URL: tsaUrl } as const;
+    throw new StartFailure(`SEAL_MODE is "${mode}": set it to external or mock, or leave it out`);
+  return { SEAL_MODE: chooseSealMode(env), TSA_URL: tsaUrl };
+}
+
+/** A server's decisions are real, so it uses the sample seal only if its operator asks for that. */
+function chooseSealMode({ SEAL_MODE, SEAL_DIR, SMTP_URL }: Variables): Env["SEAL_MODE"] {
+  if (SEAL_MODE === "external") return "external";
+  if (SEAL_DIR) return "configured";
+  return SMTP_URL && SEAL_MODE !== "mock" ? "external" : "mock";
 }
 
 /** Uploads the seal files to the decisions bucket, and deletes those no longer in the folder. */

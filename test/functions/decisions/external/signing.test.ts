@@ -21,6 +21,19 @@ it("a decision that still waits when the mode becomes external goes to the offic
   expect(await deps.numbers.list(2022)).toEqual([]);
 });
 
+it("finishes a decision that was numbered under the sample seal as a sample, but none of an own seal", async () => {
+  const { id: decisionId } = await deps.createApproved();
+  await expect(
+    issueDecision({ ...deps, sign: () => Promise.reject(new Error("Cut off")) }, { decisionId }),
+  ).rejects.toThrow("Cut off");
+  const issue = (hasOwnSeal: boolean) =>
+    issueDecision({ ...deps, mode: "external", hasOwnSeal: () => Promise.resolve(hasOwnSeal) }, { decisionId });
+
+  await expect(issue(true)).rejects.toThrow("the seal mode that numbered it");
+  await issue(false);
+  expect(await deps.getDecision(decisionId)).toMatchObject({ state: "issued", number: 1, signedMode: "mock" });
+});
+
 it("of the people whom the filer has just appointed, only the approver may confirm", async () => {
   const decision = await deps.createApproved();
   const filing = { at: deps.clock.now(), by: { id: "lan", name: "Trần Thị Lan" } };

@@ -40,13 +40,19 @@ it("sets up a new system from answers, and asks again after each wrong one", asy
     ["", "Atlantis", "national"],
     ["admin", "admin@coop.example", "operator@coop.example"],
     ["call us", "024 1234 5678", "", "", ""],
-    ["copies", COPY_TO, "yes"],
+    ["copies", COPY_TO],
+    ["sample", "", "yes"],
   ];
 
   expect(await setUpAnswering(answers.flat())).toEqual([]);
 
   const SYSTEM_ID = expect.stringMatching(/^\w{8}$/u);
-  expect(readSettingsFile(machine)).toMatchObject({ SMTP_URL: inbox.url(), PROVINCE: "", SYSTEM_ID });
+  expect(readSettingsFile(machine)).toMatchObject({
+    SMTP_URL: inbox.url(),
+    PROVINCE: "",
+    SEAL_MODE: "external",
+    SYSTEM_ID,
+  });
   expect(statSync(join(machine.root, paths.settings)).mode & 0o777).toBe(0o600);
   expect(read(paths.caddyfile)).toMatch(/^suyton\.coop\.example \{.*Hỗ trợ: 024 1234 5678\./msu);
   expect(printed.join("\n")).not.toMatch(/s3cret|mistyped/u);
@@ -88,7 +94,7 @@ describe("before it changes anything", () => {
   it("shows the files, and stops if the operator declines", async () => {
     const { snapshot, printed, hasRun, setUpAnswering } = await createConfigured();
     const before = snapshot();
-    await expect(setUpAnswering(["yes", "", "", "", "", "no"])).rejects.toThrow("nothing was changed");
+    await expect(setUpAnswering(["yes", "", "", "", "", "", "no"])).rejects.toThrow("nothing was changed");
     expect(printed.join("")).toMatch(/ExecStart.*runuser.*reverse_proxy.*30 2/su);
     expect([snapshot(), hasRun("useradd")]).toEqual([before, false]);
   });
@@ -104,7 +110,9 @@ describe("without data", () => {
 
   it("starts nothing if the operator answers that the system is not new", async () => {
     const server = await createConfigured();
-    expect(await server.setUpAnswering(["no", "", "", "", "", "yes"])).toEqual([expect.stringContaining('"Recover"')]);
+    expect(await server.setUpAnswering(["no", "", "", "", "", "", "yes"])).toEqual([
+      expect.stringContaining('"Recover"'),
+    ]);
     expectNotStarted(server);
   });
 
@@ -202,7 +210,7 @@ describe("a later run", () => {
     const { setUp, setUpAnswering, read, printed } = await createConfigured({ COPY_TO: "" });
     await setUp("--new");
     expect(printed).toContainEqual(expect.stringContaining("COPY_TO is not set"));
-    expect(await setUpAnswering(["", "", "", "", COPY_TO, "yes"])).toEqual([]);
+    expect(await setUpAnswering(["", "", "", "", COPY_TO, "", "yes"])).toEqual([]);
     expect(read(paths.job)).toContain(COPY_TO);
   });
 

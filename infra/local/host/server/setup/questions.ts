@@ -1,5 +1,6 @@
 import { StartFailure } from "#infra/local/errors.ts";
 import { assertDestination } from "../../backup/rsync.ts";
+import { readSealSettings } from "../../data-folder/seal-folder.ts";
 import { readOwnAlliance } from "../../own-alliance.ts";
 import { readHelpLine, readOperatorSettings, readPort, readTrustedProxies } from "../../settings.ts";
 import { readAddress, readPublicUrl, readSender, readSmtpUrl } from "../server-settings.ts";
@@ -13,6 +14,10 @@ type Question = {
   readonly text: string;
   /** A terminal lets the operator skip only `none`: without `PROVINCE`, a province would recover as the national system. */
   readonly neededBy: "every-system" | "new-system" | "none";
+  /** The answer that Enter gives. */
+  readonly suggestion?: string;
+  /** Whether the settings so far make the question pointless. */
+  readonly isMoot?: (settings: Settings) => boolean;
   /** Throws `StartFailure` for a wrong value. */
   readonly check: (settings: Settings) => unknown;
 };
@@ -84,6 +89,15 @@ const questions: readonly Question[] = [
     neededBy: "none",
     check: checkDestination,
   },
+  {
+    name: "SEAL_MODE",
+    text: 'Who signs decisions: "external" for the office, with its token or in ink, or "mock" for a sample seal without legal force',
+    neededBy: "none",
+    suggestion: "external",
+    // A province issues no national decision, and with a seal of its own the system signs.
+    isMoot: ({ PROVINCE, SEAL_DIR }) => Boolean(PROVINCE) || Boolean(SEAL_DIR),
+    check: readSealSettings,
+  },
 ];
 
 /** Returns the settings to add to the saved ones. Without a terminal, it throws if a necessary one is missing. */
@@ -105,6 +119,7 @@ export async function collectSettings(
 
   for (const question of open) {
     const known = { ...saved, ...added };
+    if (question.isMoot?.(known)) continue;
     if (isMailAccount(question)) machine.print(`\n${mailAccountAdvice}`);
     const value = await repeatUntilValid(machine, () =>
       isMailAccount(question) ? askMailServer(terminal, known) : ask(terminal, question),
@@ -152,11 +167,15 @@ async function repeatUntilValid<Answer>(machine: Machine, askOnce: () => Promise
 }
 
 /** Returns undefined for a skipped question, which the next run asks again. */
-async function ask(terminal: Terminal, { name, text, neededBy, check }: Question): Promise<string | undefined> {
+async function ask(
+  terminal: Terminal,
+  { name, text, neededBy, suggestion, check }: Question,
+): Promise<string | undefined> {
   const isNeeded = neededBy !== "none";
-  const answer = await terminal.ask(`${name}: ${text}${isNeeded ? "" : " (Enter skips this)"}`);
+  const onEnter = suggestion === undefined ? "skips this" : `chooses ${suggestion}`;
+  const answer = await terminal.ask(isNeeded ? `${name}: ${text}` : `${name}: ${text} (Enter ${onEnter})`);
   if (answer === "" && isNeeded) throw new StartFailure(`${name} needs an answer`);
-  if (answer === "") return undefined;
+  if (answer === "") return suggestion;
   // systemd refuses the whole file for some of these.
   if (/[\p{C}\p{Zl}\p{Zp}]/u.test(answer)) throw new StartFailure(`${name} has an invisible character: type it again`);
   if (name === "PROVINCE" && /^"?national"?$/iu.test(answer)) return "";
