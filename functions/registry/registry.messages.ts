@@ -91,6 +91,12 @@ type RegistryMessages = {
     readonly endWithoutSuccessor: string;
     readonly nobody: string;
     readonly nobodyNext: string;
+    readonly standIns: {
+      readonly title: string;
+      readonly next: string;
+      readonly end: (name: string) => string;
+      readonly appoint: string;
+    };
     readonly from: string;
     readonly name: string;
     readonly nameHint: string;
@@ -115,6 +121,7 @@ type RegistryMessages = {
       readonly name: string;
       readonly email: string;
       readonly same: string;
+      readonly standsIn: string;
       readonly signsAs: string;
       readonly reason: string;
     };
@@ -260,6 +267,12 @@ export const registryMessages = defineMessages<RegistryMessages>({
       endWithoutSuccessor: "Chưa có người thay: chỉ ghi thôi giữ vai trò",
       nobody: "Chưa có ai giữ vai trò này",
       nobodyNext: "Mở “Hợp tác xã và đơn vị”, chọn đơn vị này và bấm “Ghi thêm người”.",
+      standIns: {
+        title: "Người làm thay không bàn giao được",
+        next: "Muốn đổi người làm thay, hãy cho người đó thôi, rồi cử người khác.",
+        end: (name) => `Cho ${name} thôi làm thay`,
+        appoint: "Vai trò này chỉ còn người làm thay: ghi người giữ vai trò",
+      },
       from: "Người bàn giao",
       name: "Họ và tên người nhận",
       nameHint: "Ví dụ: Nguyễn Thị Lan.",
@@ -289,6 +302,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         email: "Ghi địa chỉ thư đúng dạng, ví dụ: lan@lienminhhtx.vn",
         signsAs: "Chọn người nhận ký với tư cách nào",
         same: "Người này đang giữ vai trò; hãy ghi địa chỉ của người nhận",
+        standsIn: "Người này đang làm thay. Hãy cho thôi làm thay từ hôm qua, rồi bàn giao",
         reason: "Ghi lý do, từ 5 đến 500 ký tự",
       },
     },
@@ -427,6 +441,12 @@ export const registryMessages = defineMessages<RegistryMessages>({
       endWithoutSuccessor: "No successor yet: just end the role",
       nobody: "No one holds this role",
       nobodyNext: "Open “Cooperatives and units”, choose this unit and press “Add a person”.",
+      standIns: {
+        title: "A stand-in’s term is not handed over",
+        next: "To replace a stand-in, end the term. Another can then be named.",
+        end: (name) => `End the term of ${name}`,
+        appoint: "Only a stand-in has this role: appoint a holder",
+      },
       from: "Handed over by",
       name: "Successor’s name",
       nameHint: "For example: Nguyễn Thị Lan.",
@@ -457,6 +477,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
         email: "Enter an email address, for example lan@lienminhhtx.vn",
         signsAs: "Choose the capacity in which the successor signs",
         same: "This person already holds the role; enter the successor’s address",
+        standsIn: "This person is standing in. End that term as of yesterday, and then hand over",
         reason: "Enter a reason of 5 to 500 characters",
       },
     },

@@ -22,6 +22,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
+import { describeTermLimit } from "../seats/term.messages.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
 import type { DuplicateUnit } from "./duplicate-unit.rules.ts";
 import { isEditableOrganisation } from "./organisation.rules.ts";
@@ -126,7 +127,12 @@ function RoleHoldersSection({ people, existing }: Props & { existing: Organisati
               {!isPlaceholderAddress(person.email) && <span class="facts">{person.email}</span>}
             </div>
           ),
-          role: roleNames[role.role],
+          role: (
+            <div>
+              {roleNames[role.role]}
+              {role.until !== undefined && <span class="facts">{describeTermLimit(role, language)}</span>}
+            </div>
+          ),
           since: <span class="date">{formatShortDate(role.from)}</span>,
           act: canChange(role.role) && (
             <a href={routes.registryRoleEnd(existing.id, role.role)}>

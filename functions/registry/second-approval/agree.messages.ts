@@ -202,7 +202,8 @@ export const approvalMessages = defineMessages({
       },
       overtaken: {
         title: "Đề nghị không còn hiệu lực",
-        detail: "Người được thay đã thôi vai trò này, hoặc liên minh đã sáp nhập, nên không còn gì để đồng ý.",
+        detail:
+          "Người được thay đã thôi vai trò này hoặc chỉ làm thay, hoặc liên minh đã sáp nhập, nên không còn gì để đồng ý.",
       },
     },
     withdrawn: { title: "Đề nghị đã được rút", detail: "Đề nghị đã được rút lại; không có gì thay đổi." },
@@ -431,7 +432,7 @@ export const approvalMessages = defineMessages({
       overtaken: {
         title: "The proposal is void",
         detail:
-          "The person to be replaced has left the role, or the alliance has merged, so there is nothing to agree to.",
+          "The person to be replaced has left the role or only stands in, or the alliance has merged, so there is nothing to agree to.",
       },
     },
     withdrawn: {

@@ -1,8 +1,10 @@
 import { aboutLink } from "#functions/nominations/dossier/dossier-work.rules.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isPendingMerger } from "#schemas/rules/registry/merger.rules.ts";
 import { changeKind } from "#schemas/rules/registry/proposal-kinds.rules.ts";
+import { canBeHandedOver } from "#schemas/rules/registry/seat-log.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { type Obligation, seatKey, signingSeat } from "#schemas/work/obligation.ts";
 import type { ProposalFacts, WorkRecords } from "#schemas/work/work-records.ts";
@@ -40,15 +42,22 @@ export const proposesHolder = (proposal: Proposal, now: Instant): boolean =>
 
 /** Whether the outgoing holder has left, the alliances have merged or the dossier has ended since a change was proposed. */
 export function isProposalObsolete(
-  { proposal: { id, corrects, from, merges, refuses, seat }, seats, alliances, nomination }: ProposalFacts,
+  { proposal, seats, alliances, nomination }: ProposalFacts,
   today: LocalDate,
 ): boolean {
+  const { id, from, merges, refuses } = proposal;
   if (refuses) return nomination?.state === "closed" || nomination?.refusal?.proposalId !== id;
-  // For a correction, a seat that has not begun yet counts too.
-  const holds = seats.some((term) => seatKey(term) === seatKey(seat) && (Boolean(corrects) || isInForce(term, today)));
-  if (from !== undefined && !holds) return true;
+  if (from !== undefined && !seats.some((term) => isTermConcerned(proposal, term, today))) return true;
   if (!merges) return alliances.some(({ until }) => until !== undefined && until < today);
   const successor = alliances.find((one) => one.id === merges.heir.id);
   if (merges.undone) return !successor || !isPendingMerger(successor, today);
   return alliances.some((alliance) => alliance !== successor && alliance.until !== undefined);
+}
+
+function isTermConcerned(proposal: Proposal, term: PersonRole, today: LocalDate): boolean {
+  if (seatKey(term) !== seatKey(proposal.seat)) return false;
+  // For a correction, a seat that has not begun yet counts too.
+  if (proposal.corrects) return true;
+  // Releases before 0.19.0 stored proposals to hand over a stand-in's term.
+  return isInForce(term, today) && (changeKind(proposal) !== "holder" || canBeHandedOver(term));
 }

@@ -55,3 +55,9 @@ export function seatsInLog(events: readonly Pick<SeatEvent, "facts">[]): LoggedS
 /** An event may list a term only once, because its seats are sorted and the later of two would win. */
 export const loggedSeatKey = ({ role, organisationId, personId, from }: LoggedSeat): string =>
   [role, organisationId, personId, from].join(" ");
+
+/**
+ * A stand-in's term is ended, and another is named. It depends on who named her, whose conflicts she shares and for
+ * whom she signs, and a successor would stay for good.
+ */
+export const canBeHandedOver = ({ isStandIn }: Pick<PersonRole, "isStandIn">): boolean => !isStandIn;

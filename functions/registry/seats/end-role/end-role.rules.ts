@@ -16,7 +16,10 @@ export function endRoleForm(language: Language, holders: readonly SeatHolder[], 
   return defineForm(
     language,
     {
-      from: field.oneOf(holders, toHolderOption, { label: messages.from, error: messages.errors.from }),
+      from: field.oneOf(holders, (holder) => toHolderOption(holder, language), {
+        label: messages.from,
+        error: messages.errors.from,
+      }),
       until: field.date({ label: messages.until, hint: messages.untilHint }),
       reason: reasonField({
         label: messages.reason,

@@ -29,7 +29,7 @@ import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
 import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
 import { HandOverPage } from "./hand-over.page.tsx";
-import { handOverForm } from "./hand-over.rules.ts";
+import { handOverForm, listOutgoingHolders } from "./hand-over.rules.ts";
 
 const dependencies = [
   providers.ballotBoxes,
@@ -73,7 +73,7 @@ export function handOverRole(deps: HandOverDeps, request: HandOverRequest): Prom
 }
 
 async function serveHandOver(deps: HandOverDeps, request: HandOverRequest): Promise<Reply> {
-  const { pageContext, viewer, method, form } = request;
+  const { pageContext, viewer, method, form, query } = request;
   const target = await loadSeatToHandOver(deps, request);
   const { seat, organisation, holders, needsApproval } = target;
 
@@ -81,10 +81,11 @@ async function serveHandOver(deps: HandOverDeps, request: HandOverRequest): Prom
   const pageProps = {
     seat,
     organisation: organisation.name,
-    holders: holders.map(({ person }) => person),
+    holders,
     ...(needsApproval && (await loadApprovalProps(deps, seat, viewer.person))),
   };
-  if (holders.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
+  const outgoing = listOutgoingHolders(holders);
+  if (outgoing.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
 
   if (method !== "GET" && !needsApproval) {
     const completed = await findCompletedHandOver(deps, form, holders);
@@ -93,7 +94,7 @@ async function serveHandOver(deps: HandOverDeps, request: HandOverRequest): Prom
 
   return serveForm(request, {
     form: definition,
-    defaults: { from: holders.length === 1 ? holders[0]?.person.id : undefined },
+    defaults: { from: outgoing.length === 1 ? outgoing[0]?.person.id : (query.get("from") ?? undefined) },
     loadKnown: () => loadRegisteredName(deps, form),
     render: (state) => HandOverPage({ ...pageProps, form: state }),
     save: async (values, posted) => {

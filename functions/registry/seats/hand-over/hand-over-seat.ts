@@ -1,4 +1,5 @@
 import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
+import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { MailboxPassing, Precondition } from "#functions/ports/registry/seat-log.ts";
@@ -10,6 +11,7 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import type { Person, Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import type { HandOverFacts } from "#schemas/registry/seat-event-facts.ts";
+import { canBeHandedOver } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { finishSeatChange, type FinishSeatDeps } from "../finish-seat-change.ts";
 import { handOverMails } from "../seat-changes.mails.ts";
@@ -42,7 +44,7 @@ type HandOverInput = {
 
 /**
  * Stores the hand-over of a seat, effective today, and queues the emails to both people. Throws `IllegalMove` if the
- * seat was already handed over.
+ * seat was already handed over, or if the term is a stand-in's.
  */
 export async function handOverSeat(
   deps: Pick<Deps, "clock" | "publicUrl" | "registry">,
@@ -50,6 +52,8 @@ export async function handOverSeat(
 ): Promise<void> {
   const today = toLocalDate(deps.clock.now());
   const { person, role } = holding;
+  if (!canBeHandedOver(role)) throw new IllegalMove(`Person ${person.id} only stands in as ${role.role}`);
+
   const { proposal } = audit;
   const nextTerm = successorTerm(role, { personId: next.id, signsAs, givenBy: [...givenBy] }, today);
   const facts = {

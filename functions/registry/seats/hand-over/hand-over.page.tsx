@@ -1,21 +1,25 @@
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seatMessages } from "#functions/votes/seats/seats.messages.ts";
-import type { Seat } from "#schemas/registry/registry.ts";
+import type { Seat, SeatHolder } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isVotingRole } from "#schemas/rules/votes/voting-seats.rules.ts";
+import { appointPath } from "#schemas/work/obligation.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { describeTermLimit } from "../term.messages.ts";
+import { listOutgoingHolders } from "./hand-over.rules.ts";
 
 type Props = {
   readonly seat: Seat;
   readonly organisation: string;
   /** The role's current holders. */
-  readonly holders: readonly { readonly id: string; readonly name: string }[];
+  readonly holders: readonly SeatHolder[];
   readonly form: FormState;
   /** Names of the possible second approvers, if approval is needed. */
   readonly approvers?: readonly string[];
@@ -38,8 +42,29 @@ export function HandOverPage(props: Props) {
           <a href={routes.registryRoleEnd(seat.organisationId, seat.role)}>{messages.endWithoutSuccessor}</a>
         </p>
       )}
+      <StandIns {...props} />
       <FormOrObstacle {...props} />
     </Layout>
+  );
+}
+
+function StandIns({ seat, holders }: Props) {
+  const { language } = usePageContext();
+  const messages = registryMessages[language].handOver.standIns;
+  const links = holders
+    .filter(({ role }) => role.isStandIn)
+    .map(({ person, role }) => ({
+      href: `${routes.registryRoleEnd(seat.organisationId, seat.role)}?from=${person.id}`,
+      title: messages.end(person.name),
+      hint: describeTermLimit(role, language),
+    }));
+  if (links.length === 0) return null;
+
+  return (
+    <Notice kind="info" title={messages.title}>
+      <p>{messages.next}</p>
+      <LinkList items={links} />
+    </Notice>
   );
 }
 
@@ -49,6 +74,12 @@ function FormOrObstacle(props: Props) {
 
   if (props.holders.length === 0)
     return <BlockedNotice title={messages.nobody} next={messages.nobodyNext} back={messages.back} />;
+  if (listOutgoingHolders(props.holders).length === 0)
+    return (
+      <p class="action">
+        <a href={appointPath(props.seat.organisationId, props.seat.role)}>{messages.standIns.appoint}</a>
+      </p>
+    );
   if (props.approvers?.length === 0)
     return <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back} />;
   return <HandOverForm {...props} />;

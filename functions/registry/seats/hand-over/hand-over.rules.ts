@@ -5,6 +5,7 @@ import { legacyFormReason } from "#functions/platform/pure/legacy-form-reason.ts
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
 import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
+import { canBeHandedOver } from "#schemas/rules/registry/seat-log.rules.ts";
 import { dayBefore } from "#schemas/values/dates.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { mailboxField } from "../../people/pass-mailbox.rules.ts";
@@ -12,16 +13,20 @@ import { reasonField } from "../../reason-field.rules.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { holderPhoneField } from "../appoint/appoint.rules.ts";
 import { isNamedOtherwise } from "../ineligibility.rules.ts";
+import { describeTermLimit } from "../term.messages.ts";
 
 /** Returns whether the role's holder signs decisions, in their own name or on another's behalf. */
 const isSigningRole = (role: RoleName): boolean => role === "chairman";
 
 /** Names repeat, so the address says who is meant. */
-export const toHolderOption = ({ person }: SeatHolder): Option => ({
-  value: person.id,
-  label: person.name,
-  hint: isPlaceholderAddress(person.email) ? undefined : person.email,
-});
+export function toHolderOption({ person, role }: SeatHolder, language: Language): Option {
+  const address = isPlaceholderAddress(person.email) ? undefined : person.email;
+  const hints = [address, describeTermLimit(role, language)].filter((hint) => hint !== undefined);
+  return { value: person.id, label: person.name, hint: hints.length > 0 ? hints.join(" · ") : undefined };
+}
+
+export const listOutgoingHolders = (holders: readonly SeatHolder[]): SeatHolder[] =>
+  holders.filter(({ role }) => canBeHandedOver(role));
 
 /** The form that names the outgoing holder and the successor. With `leaver`, it asks to pass on her mailbox. */
 export function handOverForm(
@@ -35,7 +40,10 @@ export function handOverForm(
   return defineForm(
     language,
     {
-      from: field.oneOf(holders, toHolderOption, { label: messages.from, error: messages.errors.from }),
+      from: field.oneOf(listOutgoingHolders(holders), (holder) => toHolderOption(holder, language), {
+        label: messages.from,
+        error: messages.errors.from,
+      }),
       name: field.personName({
         label: messages.name,
         hint: messages.nameHint,
@@ -72,10 +80,10 @@ export function handOverForm(
       ),
     },
     ({ name = "", email }) => {
-      const isHolder = holders.some(
+      const holder = holders.find(
         ({ person }) => person.email.toLowerCase() === email && !isNamedOtherwise(person, name),
       );
-      return { email: isHolder && messages.errors.same };
+      return { email: holder && messages.errors[holder.role.isStandIn ? "standsIn" : "same"] };
     },
   );
 }

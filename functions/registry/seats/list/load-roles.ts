@@ -63,6 +63,8 @@ function toListedRoles(
       person: person.name,
       email: person.email,
       from: role.from,
+      until: role.until,
+      isStandIn: role.isStandIn,
       signsAs: role.signsAs,
     }))
     .filter((listed) => matchesRoleFilter(listed, filter))

@@ -7,10 +7,12 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { RoleName } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { canBeHandedOver } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { sectionMessages } from "../../show/sections.messages.ts";
+import { describeTermLimit } from "../term.messages.ts";
 import { Pager } from "./pager.page.tsx";
 import type { ListPage } from "./paging.rules.ts";
 import { type ListedRole, type RoleFilter, toFilterParameters } from "./role-filter.rules.ts";
@@ -100,7 +102,8 @@ export function WiderSearchLink({ filter }: Pick<RolesProps, "filter">) {
   );
 }
 
-function Holder({ role, organisationId, organisation, person, personId, email, from, signsAs }: ListedRole) {
+function Holder(listed: ListedRole) {
+  const { role, organisationId, organisation, person, personId, email, from, signsAs } = listed;
   const { language, viewer } = usePageContext();
   const { roles: messages, roleNames, signing } = registryMessages[language];
   const capacity = decisionSigningCapacities.find((form) => form === signsAs && form !== "own");
@@ -109,6 +112,7 @@ function Holder({ role, organisationId, organisation, person, personId, email, f
     roleNames[role],
     capacity && signing[capacity].label,
     <span class="date">{`${messages.since} ${formatShortDate(from)}`}</span>,
+    describeTermLimit(listed, language),
     !isPlaceholderAddress(email) && <EmailAddress email={email} />,
   ];
 
@@ -119,7 +123,9 @@ function Holder({ role, organisationId, organisation, person, personId, email, f
           label={messages.change}
           about={[person, roleNames[role], organisation].join(", ")}
           links={[
-            { href: routes.registryRole(organisationId, role), text: messages.handOver },
+            canBeHandedOver(listed)
+              ? { href: `${routes.registryRole(organisationId, role)}?from=${personId}`, text: messages.handOver }
+              : { href: `${routes.registryRoleEnd(organisationId, role)}?from=${personId}`, text: messages.end },
             { href: routes.registryPerson(personId), text: messages.correct },
           ]}
         />

@@ -3,8 +3,9 @@ import { RoleName } from "#schemas/registry/registry.ts";
 import type { UnitNamePart } from "#schemas/registry/unit-search.ts";
 import { matchesSearch, normaliseUnitName } from "#schemas/values/normalise-text.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import type { TermLimit } from "../term.messages.ts";
 
-export type ListedRole = {
+export type ListedRole = TermLimit & {
   readonly role: RoleName;
   readonly organisationId: string;
   readonly organisation: string;

@@ -13,6 +13,7 @@ import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { describeTermLimit } from "../term.messages.ts";
 import { describeSeasonChanges } from "./season-changes.rules.ts";
 import { seatLogMessages } from "./seat-log.messages.ts";
 
@@ -190,9 +191,15 @@ function describeSeatChange(event: SeatEvent, names: Props["names"], language: L
   const { role = "", organisation, fromName, toName, email, until } = event.facts;
   const seatLabels = [formatRoleNames(role, language), nameOf(organisation, names)] as const;
 
+  const recipient = `${toName ?? ""}, ${email ?? ""}`;
+  // Only a stand-in is appointed with a last day.
+  if (event.kind === "appointed" && until !== undefined) {
+    const limit = describeTermLimit({ isStandIn: true, until }, language);
+    return `${messages.change(...seatLabels, undefined, recipient)}. ${limit}.`;
+  }
   if (until !== undefined) return messages.ended(...seatLabels, fromName ?? "", formatShortDate(until));
   if (isPasskeyEvent(event)) return messages.passkeys(...seatLabels, fromName ?? "");
-  return messages.change(...seatLabels, fromName, `${toName ?? ""}, ${email ?? ""}`);
+  return messages.change(...seatLabels, fromName, recipient);
 }
 
 /** Returns the name of the record, merger or regulation that an event is about. */

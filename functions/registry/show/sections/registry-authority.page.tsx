@@ -7,6 +7,7 @@ import { formatMerger } from "#schemas/rules/registry/merger.rules.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { mergeMessages } from "../../merge/merge.messages.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { describeTermLimit } from "../../seats/term.messages.ts";
 import { approvalMessages } from "../../second-approval/agree.messages.ts";
 import { describeRuleChanges } from "../../vote-regulations/regulation.rules.ts";
 import type { PendingProposal } from "../registry-view.rules.ts";
@@ -14,7 +15,7 @@ import { authorityMessages } from "./authority.messages.ts";
 
 /** Returns the subject and change cells of a proposal's table row. */
 function describeProposal(
-  { id, merges, regulates, seat, to, ends }: Proposal,
+  { id, merges, regulates, seat, to, ends, standsIn }: Proposal,
   fromName: string | undefined,
   language: Language,
 ) {
@@ -34,7 +35,8 @@ function describeProposal(
   const { fromTo, ending } = authorityMessages[language];
   const change =
     ends === undefined ? fromTo(fromName, `${to.name}, ${to.email}`) : ending(to.name, formatShortDate(ends));
-  return { role: registryMessages[language].roleNames[seat.role], change };
+  const limit = standsIn && describeTermLimit({ isStandIn: true, until: standsIn.until }, language);
+  return { role: registryMessages[language].roleNames[seat.role], change: limit ? `${change}. ${limit}` : change };
 }
 
 type ProposalsProps = {
