@@ -13,18 +13,22 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { awardeeMessages } from "./awardees.messages.ts";
+import { findPrizeDong, type PrizeDeduction, type PrizeDeductions } from "./prize-deductions.rules.ts";
 
 /** Whether a decision is issued and grants awards, so that it has certificates and prizes. */
 export const grantsAwards = (decision: Decision): decision is NumberedDecision =>
   decision.file !== undefined && decision.number !== undefined && decision.date !== undefined && !decision.amends;
 
-const findPrizeDong = ({ legalTerms }: Decision, { nominee }: Awardee) => legalTerms?.prizeDong[nominee.kind];
-
 export const statesPrize = (decision: Decision): boolean =>
   !decision.amends && decision.awardees.some((awardee) => findPrizeDong(decision, awardee) !== undefined);
 
-/** States the sum of the prizes as signed. If one is unconfirmed, it says so instead of stating too little. */
-export function describePrizeTotal(decision: Decision, awardees: readonly Awardee[], language: Language): string {
+/** States the sum to pay. If a prize is unconfirmed, it says so instead of stating too little. */
+export function describePrizeTotal(
+  decision: Decision,
+  awardees: readonly Awardee[],
+  deductions: PrizeDeductions,
+  language: Language,
+): string {
   const messages = awardeeMessages[language];
   // Older decisions do not store who is unpaid.
   const { unpaidKinds = listUnpaidKinds(decision.award, catalogueRegister) } = decision.legalTerms ?? {};
@@ -32,7 +36,18 @@ export function describePrizeTotal(decision: Decision, awardees: readonly Awarde
   const isUnconfirmed = (one: Awardee) =>
     findPrizeDong(decision, one) === undefined && !unpaidKinds.includes(one.nominee.kind);
   if (awardees.some(isUnconfirmed)) return messages.unconfirmed;
-  return prizes.length === 0 && awardees.length > 0 ? messages.noPrize : messages.amount(sum(prizes));
+  if (prizes.length === 0 && awardees.length > 0) return messages.noPrize;
+
+  const deductedDong = sum(awardees.map(({ nominationId }) => deductions.get(nominationId)?.dong ?? 0));
+  const amount = messages.amount(sum(prizes) - deductedDong);
+  return deductedDong === 0 ? amount : `${amount} (${messages.deductedInAll(messages.amount(deductedDong))})`;
+}
+
+function describeDeduction({ dong, paidBy }: PrizeDeduction, language: Language): string {
+  const { amount, deducted, heading } = awardeeMessages[language];
+  const { number, date } = paidBy;
+  const source = heading(formatDecisionNumber(number), formatShortDate(date), decisionLabel(paidBy, language));
+  return deducted(amount(dong), source);
 }
 
 /** The line of a person or a team prints the unit and its address as one text, which a correction replaces whole. */
@@ -53,6 +68,7 @@ export function buildAwardeeSheet(
   decision: NumberedDecision,
   organisations: readonly Organisation[],
   only: readonly Id[] | undefined,
+  deductions: PrizeDeductions,
   language: Language,
 ): Sheet {
   const messages = awardeeMessages[language];
@@ -67,8 +83,10 @@ export function buildAwardeeSheet(
   const total = describePrizeTotal(
     decision,
     inForce.map(({ awardee }) => awardee),
+    deductions,
     language,
   );
+  const hasDeduction = inForce.some(({ nominationId }) => deductions.has(nominationId));
   return {
     name: messages.title,
     notes: [
@@ -81,11 +99,13 @@ export function buildAwardeeSheet(
       ...(decision.legalTerms?.paysHighestTitleOnly ? [prizeMessages[language].highestTitleOnly] : []),
       ...(inForce.length < listed.length ? [messages.revoked(listed.length - inForce.length)] : []),
     ],
-    columns: messages.columns,
+    columns: hasDeduction ? [...messages.columns, messages.remark] : messages.columns,
     rows: inForce.map(({ awardee, line, position }) => {
       const { unit, address } = splitPlace(awardee, line);
       // A line has no address if the unit's name states its province, but a certificate must still be posted.
       const postal = address || (registeredPlaces.get(awardee.nominee.organisationId) ?? "");
+      const prizeDong = findPrizeDong(decision, awardee);
+      const deduction = deductions.get(awardee.nominationId);
       return [
         position,
         line.name,
@@ -93,7 +113,8 @@ export function buildAwardeeSheet(
         unit,
         postal,
         awardee.province,
-        findPrizeDong(decision, awardee) ?? null,
+        prizeDong === undefined ? null : prizeDong - (deduction?.dong ?? 0),
+        ...(deduction ? [describeDeduction(deduction, language)] : []),
       ];
     }),
   };

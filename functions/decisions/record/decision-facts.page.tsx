@@ -8,12 +8,17 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import { unrevokedAwardees } from "../archive/legal-status.rules.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
 import { describePrizeTotal, grantsAwards } from "../awardees/awardees.rules.ts";
+import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 
-type Props = { readonly decision: Decision; readonly salary: BaseSalary | undefined };
+type Props = {
+  readonly decision: Decision;
+  readonly salary: BaseSalary | undefined;
+  readonly deductions: PrizeDeductions;
+};
 
 /** An amendment's grounds, or the prize money that a decision grants. */
-export function DecisionFacts({ decision, salary }: Props) {
+export function DecisionFacts({ decision, salary, deductions }: Props) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const { amends } = decision;
@@ -34,7 +39,7 @@ export function DecisionFacts({ decision, salary }: Props) {
   }
   if (!grantsAwards(decision)) return <BaseSalaryNote salary={salary} />;
 
-  const total = describePrizeTotal(decision, unrevokedAwardees(decision), language);
+  const total = describePrizeTotal(decision, unrevokedAwardees(decision), deductions, language);
   return (
     <>
       <SummaryList rows={[{ label: awardeeMessages[language].total, value: total }]} />

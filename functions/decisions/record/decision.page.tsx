@@ -18,6 +18,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
+import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
 import { AwardeeConcernsCard, RedraftNotice } from "../concerns/awardee-concerns.page.tsx";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { CorrectedNamesNotice } from "../document/corrected-names.page.tsx";
@@ -55,6 +56,7 @@ type DecisionView = {
   readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
   readonly salary: BaseSalary | undefined;
+  readonly deductions: PrizeDeductions;
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
   readonly replacement?: ReplacementProgress | undefined;
@@ -161,7 +163,7 @@ function StateCard(view: DecisionView) {
       {decision.cancelled && <p>{formatCancellationReason(decision.cancelled, language)}</p>}
       <SignerAndDeadline {...view} />
       <DraftActions {...view} />
-      <DecisionFacts decision={decision} salary={view.salary} />
+      <DecisionFacts {...view} />
     </div>
   );
 }
@@ -176,7 +178,8 @@ function SignerAndDeadline({ decision, signer, step }: DecisionView) {
   return decision.state === "waiting" ? <p>{`${signer ?? messages.noSigner} · ${messages.due}: ${due}`}</p> : null;
 }
 
-function IssuedDecision({ decision, subject, paper, lines, allianceIds, replacement, salary }: DecisionView) {
+function IssuedDecision(view: DecisionView) {
+  const { decision, subject, paper, lines, allianceIds, replacement } = view;
   return (
     <div class={paper && "beside verified"}>
       <div class="card verdict">
@@ -185,7 +188,7 @@ function IssuedDecision({ decision, subject, paper, lines, allianceIds, replacem
         </div>
         <div class="gist glance">
           <h2 lang="vi">{subject}</h2>
-          <DecisionFacts decision={decision} salary={salary} />
+          <DecisionFacts {...view} />
         </div>
       </div>
       {paper && (

@@ -13,6 +13,7 @@ import type { Id } from "#schemas/primitives.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { decisionLegalStatus, isMiniatureFaithful } from "../archive/legal-status.rules.ts";
+import { loadPrizeDeductions } from "../awardees/load-prize-deductions.ts";
 import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision, composeIssuedDecision } from "../document/compose-decision.ts";
@@ -74,6 +75,7 @@ export async function showDecision(
     allianceIds: units.filter(({ kind }) => kind === "provincial-alliance").map(({ id }) => id),
     ...unconfirmedLaw,
     salary: await loadPrizeSalary(deps, current),
+    deductions: await loadPrizeDeductions(deps, current),
     listed,
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),

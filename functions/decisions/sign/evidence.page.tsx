@@ -14,6 +14,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
 import { describePrizeTotal, statesPrize } from "../awardees/awardees.rules.ts";
+import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
 import { toRoster } from "../concerns/awardee-concerns.page.tsx";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { AwardeeVotes, dossierUrlFor, findCommonNeeded, hasFoldedAwardees } from "./awardee-votes.page.tsx";
@@ -24,6 +25,7 @@ type Props = {
   readonly decision: Decision;
   readonly subject: string;
   readonly salary: BaseSalary | undefined;
+  readonly deductions: PrizeDeductions;
   readonly listed: readonly AwardeeConcerns[];
   readonly session: Session | undefined;
   readonly absent: readonly AbsentNominee[];
@@ -75,7 +77,7 @@ function AbsentNominees({ absent }: Pick<Props, "absent">) {
 }
 
 /** The awardees' own warnings, then the decision in short: what is granted to whom, with which votes, and who is left out. */
-export function EvidenceCards({ decision, subject, salary, session, listed, absent }: Props) {
+export function EvidenceCards({ decision, subject, salary, deductions, session, listed, absent }: Props) {
   const { nominees: withOwnConcerns } = splitShared(listed);
   const hasWarning = withOwnConcerns.some(({ concerns }) => concerns.some((one) => getGravity(one) !== "fact"));
   // A plain fact, such as an earlier award, needs no card while its awardee's row is in sight.
@@ -89,7 +91,7 @@ export function EvidenceCards({ decision, subject, salary, session, listed, abse
       <div class="card gist">
         <h2 lang="vi">{subject}</h2>
         {vote && <VoteSummary decision={decision} session={vote} />}
-        <PrizeTotal decision={decision} />
+        <PrizeTotal decision={decision} deductions={deductions} />
         <BaseSalaryNote salary={salary} />
         <AwardeeVotes decision={decision} session={vote} notes={areNotesOnRows ? withOwnConcerns : []} />
         {!decision.amends && <ChecksFold nominees={listed} />}
@@ -124,12 +126,12 @@ function VoteSummary({ decision, session }: Pick<Props, "decision"> & { readonly
   );
 }
 
-function PrizeTotal({ decision }: Pick<Props, "decision">) {
+function PrizeTotal({ decision, deductions }: Pick<Props, "decision" | "deductions">) {
   const { language } = usePageContext();
   if (!statesPrize(decision)) return null;
   return (
     <p>
-      {awardeeMessages[language].total}: <strong>{describePrizeTotal(decision, decision.awardees, language)}</strong>
+      {awardeeMessages[language].total}: <strong>{describePrizeTotal(decision, decision.awardees, deductions, language)}</strong>
     </p>
   );
 }

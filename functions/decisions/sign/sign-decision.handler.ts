@@ -12,6 +12,7 @@ import type { Decision, DecisionApproval } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { archiveDependencies } from "../archive/archived-decisions.ts";
+import { loadPrizeDeductions } from "../awardees/load-prize-deductions.ts";
 import { selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { composeIssuedDecision, loadLegalTerms } from "../document/compose-decision.ts";
 import { loadPrizeSalary, loadUnconfirmedLaw } from "../document/load-draft.ts";
@@ -216,6 +217,7 @@ async function showDraft(deps: SignDeps, request: LinkRequest, draft: DraftToSig
     ...unconfirmedLaw,
     legalTerms,
     salary: await loadPrizeSalary(deps, decision),
+    deductions: await loadPrizeDeductions(deps, { ...decision, legalTerms }),
     decision,
     season: seasonName,
     changes,

@@ -1,3 +1,4 @@
+import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
 import { ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
 import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
@@ -60,6 +61,7 @@ type Props = {
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly legalTerms: LegalTerms;
   readonly salary: BaseSalary | undefined;
+  readonly deductions: PrizeDeductions;
   readonly lacksPrize: boolean;
   readonly changes: ListChanges;
   readonly absent: readonly AbsentNominee[];
@@ -108,6 +110,7 @@ export function SignDecisionPage(props: Props) {
           decision={{ ...decision, legalTerms: props.legalTerms }}
           subject={paper.subject}
           salary={props.salary}
+          deductions={props.deductions}
           session={props.session}
           listed={withoutLateRequests(props)}
           absent={props.absent}

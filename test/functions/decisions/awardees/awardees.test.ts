@@ -88,6 +88,7 @@ describe("the spreadsheet of awardees", () => {
       { ...decision, ...fields, number: 1, date: "2022-11-10" },
       sampleRegistry.organisations,
       undefined,
+      new Map(),
       "vi",
     );
 

@@ -67,7 +67,7 @@ describe("prize money", () => {
     const { articles, recipients } = await compose(signed);
     expect(await readText(signed)).not.toContain("Tiền thưởng");
     expect([articles.length, recipients[0]]).toEqual([2, "Như Điều 2"]);
-    expect(describePrizeTotal(signed, signed.awardees, "en")).toMatch(/^None/u);
+    expect(describePrizeTotal(signed, signed.awardees, new Map(), "en")).toMatch(/^None/u);
   });
 
   it.each([
@@ -76,7 +76,7 @@ describe("prize money", () => {
     ["MERIT_CHAIR", false],
   ])("is limited to the highest title in the decision and pay list of %s: %s", async (award, isLimited) => {
     const signed = await sign(award, "Giám đốc");
-    const { notes } = buildAwardeeSheet({ ...signed, number: 1, date: day }, [], undefined, "vi");
+    const { notes } = buildAwardeeSheet({ ...signed, number: 1, date: day }, [], undefined, new Map(), "vi");
     const rule = "chỉ nhận tiền thưởng của danh hiệu cao nhất";
     expect([(await readText(signed)).includes(rule), notes.join().includes(rule)]).toEqual([isLimited, isLimited]);
   });
