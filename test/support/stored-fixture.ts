@@ -238,6 +238,7 @@ export const realStores = (clock: Clock) => {
     },
     opinionEncryptor: transcriptionEncryptor,
     mode: "mock" as const,
+    hasOwnSeal: () => Promise.resolve(false),
     sealCheck: undefined,
     certificateExpiry: () => Promise.resolve(undefined),
     publicUrl: "https://suyton.example",

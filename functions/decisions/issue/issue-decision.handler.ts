@@ -186,9 +186,9 @@ async function createFile(deps: IssueDeps, decision: DecisionToIssue, retainUnti
  * A number cannot be given back, so a decision that was numbered under the sample seal ends as the sample that its
  * signer approved, even if the office signs by now. With an own seal it may have been approved as real, and must wait.
  */
-async function findIssueMode({ mode, hasOwnSeal }: IssueDeps, { signedCopy }: Decision): Promise<IssueDeps["mode"]> {
+async function findIssueMode(deps: IssueDeps, { signedCopy }: Decision): Promise<IssueDeps["mode"]> {
   if (signedCopy) return "external";
-  return mode === "external" && !(await hasOwnSeal()) ? "mock" : mode;
+  return deps.mode === "external" && !(await deps.hasOwnSeal()) ? "mock" : deps.mode;
 }
 
 async function lockSignedCopy(
