@@ -131,7 +131,8 @@ function PrizeTotal({ decision, deductions }: Pick<Props, "decision" | "deductio
   if (!statesPrize(decision)) return null;
   return (
     <p>
-      {awardeeMessages[language].total}: <strong>{describePrizeTotal(decision, decision.awardees, deductions, language)}</strong>
+      {awardeeMessages[language].total}:{" "}
+      <strong>{describePrizeTotal(decision, decision.awardees, deductions, language)}</strong>
     </p>
   );
 }

@@ -1,4 +1,3 @@
-import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
 import { ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
 import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
@@ -30,6 +29,7 @@ import { signatureDue } from "#schemas/rules/deadline.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { UnprintableText } from "#schemas/values/printable.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
 import { toRoster } from "../concerns/awardee-concerns.page.tsx";
 import { type AwardeeConcerns, selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";

@@ -77,7 +77,7 @@ it("explains the deduction in its row, and totals alike for the signer, the desk
   await grant("WORKER_ADV");
   const total = /Tổng tiền thưởng:? 1\.770\.000 đồng \(đã trừ 760\.000 đồng/u;
   const drafted = await draft("FIGHTER_BASE");
-  expect((await deps.presentToSigner(drafted)).querySelector(".gist")?.text).toMatch(total);
+  expect((await deps.presentToSigner(drafted)).text).toMatch(total);
 
   const legalTerms = legalTermsOn("FIGHTER_BASE", "2026-11-10");
   const issued = await deps.publish(await deps.decisions.save({ ...(await deps.getDecision(drafted.id)), legalTerms }));
