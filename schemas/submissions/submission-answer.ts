@@ -58,6 +58,25 @@ export const mapAnsweredLines = (answers: readonly SubmissionAnswer[]): Readonly
       .flatMap((answer) => answer.outcomes.map((outcome) => [outcome.entry, { ...outcome, answer }] as const)),
   );
 
+/** A `voided` line was granted, but its entry was refused at its confirmation, or withdrawn. It counts as not granted. */
+export type LineAwardState = "awaited" | "held" | "refused" | "voided" | "left";
+
+/** Says how a paper's line stands today. `voidedIds` are the earlier awards that were refused or withdrawn. */
+export function lineAwardState(line: AnsweredLine | undefined, voidedIds: ReadonlySet<Id>): LineAwardState {
+  if (!line) return "awaited";
+  if (line.hasLeft) return "left";
+  if (!line.granted) return "refused";
+  return voidedIds.has(line.granted.earlierAwardId) ? "voided" : "held";
+}
+
+/** Lists the indexes of a decision's lines that get a certificate. A line is only awaited until it is recorded. */
+export const listCertifiedLines = (
+  { entries }: Pick<ProvinceSubmission, "entries">,
+  lines: ReadonlyMap<number, AnsweredLine>,
+  voidedIds: ReadonlySet<Id>,
+): number[] =>
+  [...entries.keys()].filter((index) => ["held", "awaited"].includes(lineAwardState(lines.get(index), voidedIds)));
+
 /** An answer's number and date as they stand: the corrected ones, once most of its granted lines cite them. */
 export function citeAnswer(answer: SubmissionAnswer, lines: ReadonlyMap<number, AnsweredLine>): NumberAndDate {
   const papers = answer.outcomes.flatMap(({ entry, granted }) => (granted ? (lines.get(entry)?.answer ?? []) : []));

@@ -13,7 +13,7 @@ import { normaliseMerit } from "../achievement-report/merit.rules.ts";
 import { refuseContradictions } from "../people-list/contradictions.rules.ts";
 import { drawAndStore, type DrawDeps } from "../province-submission/draw/draw-and-store.ts";
 import { listOwnSubmissions, type SenderRequest } from "../province-submission/sender.ts";
-import { findLatestStatute, headingFields } from "../province-submission/submission-forms.rules.ts";
+import { findLatestStatute, headingFields, suggestDate } from "../province-submission/submission-forms.rules.ts";
 import { getSubmissionMessages } from "../province-submission/submission.messages.ts";
 import { checkListRows, createUnitFinder, listEmployerIds } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
@@ -56,7 +56,7 @@ async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own:
   const form = defineListForm(pageContext.language, own, today).blank({
     number: draft?.number?.toString(),
     sharedMerit: draft?.sharedMerit,
-    date: today,
+    date: suggestDate(draft, today),
     signer: signer?.name,
     signsAs: signer?.signsAs ?? "own",
     statute: findLatestStatute(existing, alliance.id),

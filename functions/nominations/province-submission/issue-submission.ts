@@ -23,7 +23,7 @@ import { startWriteBudget } from "./answers/apply-answer.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
 import { checkUploads } from "./check-uploads.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
-import { downloadWordPaper, redrawCertificates, type RedrawDeps, reprintCertificate } from "./draw/redraw-paper.ts";
+import { downloadWordPaper, printCertificates, redrawCertificates, type RedrawDeps } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage, type ListedNominee } from "./issue-submission.page.tsx";
 import {
@@ -71,8 +71,9 @@ const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(pagePathn
 async function openFile(deps: IssueDeps, { submission, files }: SubmissionWithFiles, name: string): Promise<Reply> {
   if (name === "word") return downloadWordPaper(deps, submission);
 
+  if (name === "certificates" && submission.issue) return printCertificates(deps, submission);
   const line = /^certificate-(\d+)$/u.exec(name)?.[1];
-  if (line !== undefined) return reprintCertificate(deps, submission, Number(line));
+  if (line !== undefined && submission.issue) return printCertificates(deps, submission, Number(line));
 
   const file = await findFile(deps, submission, files, name);
   if (!file) throw new NotFound("The submission has no such file");

@@ -13,7 +13,7 @@ import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { loadOverview } from "./load-overview.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";
 import type { SenderRequest } from "./sender.ts";
-import { findLatestStatute, prepareForm } from "./submission-forms.rules.ts";
+import { findLatestStatute, prepareForm, suggestDate } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 /**
@@ -42,7 +42,7 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
 
   return serveForm(request, {
     form: prepareForm(pageContext.language, awaiting, today, paper, namesakesUnits),
-    defaults: { ...suggestInput(group, draft, latest), date: today, statute },
+    defaults: { ...suggestInput(group, draft, latest), date: suggestDate(draft, today), statute },
     render: (form) =>
       SubmissionsPage({ ...props, preparing: { group, form }, isChosen: group.season.id === query.get("season") }),
     save: (values) => drawSubmission(deps, request, group, values),

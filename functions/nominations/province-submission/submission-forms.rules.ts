@@ -25,6 +25,10 @@ type Paper = Pick<ProvinceSubmission, "kind"> & {
 export const findLatestStatute = (newestFirst: readonly ProvinceSubmission[], allianceId: string): string | undefined =>
   newestFirst.find((one) => one.kind === "decision" && one.allianceId === allianceId)?.statute;
 
+/** A numbered paper that is drawn again keeps its date, which stands beside that number in the office's register. */
+export const suggestDate = (draft: ProvinceSubmission | undefined, today: LocalDate): LocalDate =>
+  draft && !isBlankPaper(draft) ? draft.date : today;
+
 /**
  * The number, date and signer, which every paper has, and the rules that a decision cites. An empty number draws a blank
  * paper, whose date is today whatever its field holds.

@@ -46,13 +46,13 @@ async function loadRecords(deps: ReportDeps, alliance: Organisation, year: numbe
     ...issuerIds.map((id) => deps.submissions.listSentForYear(id, year)),
   ]);
   const sent = lists.flat();
-  const grants = await loadValidGrants(deps, sent);
+  const { grants, voidedIds } = await loadValidGrants(deps, sent);
   const organisations = await deps.registry.findOrganisations([
     ...blocs.map(({ bloc }) => bloc.leader),
     ...grants.map(({ organisationId }) => organisationId),
   ]);
   const today = toLocalDate(deps.clock.now());
-  return { alliance, year, today, blocs, sent, grants, organisations };
+  return { alliance, year, today, blocs, sent, grants, voidedIds, organisations };
 }
 
 export const handler = page({

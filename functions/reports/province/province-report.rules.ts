@@ -1,7 +1,7 @@
 import { type AwardCode, awardCodes } from "#schemas/catalogue/awards.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
+import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
-import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { lineAwardState, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type AnsweredSubmission, countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
 import type { GrantCounts } from "../results/results.rules.ts";
 import { formatCount } from "../word-parts.rules.ts";
@@ -14,6 +14,8 @@ export type ProvinceRecords = {
   readonly blocs: readonly { readonly bloc: Cluster; readonly pledged: number }[];
   readonly sent: readonly AnsweredSubmission[];
   readonly grants: readonly OutsideGrant[];
+  /** The entries of the grants that were refused or withdrawn afterwards. */
+  readonly voidedIds: ReadonlySet<Id>;
   /** The blocs' leaders and the recipients' units. */
   readonly organisations: readonly Organisation[];
 };
@@ -27,6 +29,7 @@ export type AwardResult = {
   readonly proposedForOther: number;
   /** How many of `proposed` were granted another award. */
   readonly grantedOther: number;
+  /** Includes the grants that were voided. */
   readonly refused: number;
   /** How many of `proposed` got no award entry, because their dossiers had left the submission. */
   readonly left: number;
@@ -34,7 +37,7 @@ export type AwardResult = {
 };
 
 /** Lists the awards that were proposed or granted, in catalogue order. */
-export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[] {
+export function summariseAwards({ sent, grants, voidedIds }: ProvinceRecords): AwardResult[] {
   const entries = sent
     .filter(({ submission }) => submission.kind === "proposal")
     .flatMap(({ submission, answers }) => {
@@ -43,11 +46,11 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
         award,
         nomineeKind: nominee?.kind,
         outcome: outcomes.get(index),
+        state: lineAwardState(outcomes.get(index), voidedIds),
       }));
     });
-  const counted = new Set(grants.map(({ earlierAwardId }) => earlierAwardId));
-  const changes = entries.flatMap(({ award, outcome: { granted } = {} }) =>
-    granted && granted.award !== award && counted.has(granted.earlierAwardId) ? { from: award, to: granted.award } : [],
+  const changes = entries.flatMap(({ award, state, outcome: { granted } = {} }) =>
+    granted && granted.award !== award && state === "held" ? { from: award, to: granted.award } : [],
   );
   return awardCodes.flatMap((award) => {
     const proposed = entries.filter((entry) => entry.award === award);
@@ -59,9 +62,9 @@ export function summariseAwards({ sent, grants }: ProvinceRecords): AwardResult[
       granted: countRecipients(granted),
       proposedForOther: changes.filter(({ to }) => to === award).length,
       grantedOther: changes.filter(({ from }) => from === award).length,
-      refused: proposed.filter(({ outcome }) => outcome && !outcome.granted && !outcome.hasLeft).length,
-      left: proposed.filter(({ outcome }) => outcome?.hasLeft).length,
-      unanswered: proposed.filter(({ outcome }) => !outcome).length,
+      refused: proposed.filter(({ state }) => state === "refused" || state === "voided").length,
+      left: proposed.filter(({ state }) => state === "left").length,
+      unanswered: proposed.filter(({ state }) => state === "awaited").length,
     };
   });
 }

@@ -20,6 +20,7 @@ export const answerMessages = defineMessages({
     summary: (granted: number, refused: number, left: number) =>
       `${granted} được khen thưởng, ${refused} không được khen thưởng${left > 0 ? `, ${left} không ghi khen thưởng` : ""}`,
     notGranted: "không được khen thưởng",
+    voided: "không được khen thưởng (đã rút lại hoặc không được xác nhận)",
     noEntry: "không ghi khen thưởng",
     noEntryTitle: "Có tên không được ghi khen thưởng",
     noEntryWhy:
@@ -34,7 +35,7 @@ export const answerMessages = defineMessages({
     corrected: "Đã đính chính",
     printedAs: (name: string) => `danh sách ghi: ${name}`,
     reprint: "In lại giấy khen (PDF)",
-    pdfsUnchanged: "Các tệp PDF đã tạo hoặc đã ký trước khi đính chính vẫn ghi như cũ.",
+    pdfsUnchanged: "Văn bản đã ký và các tệp đã tải về trước khi đính chính vẫn ghi như cũ.",
     record: "Ghi nhận trả lời",
     left: (count: number) => `Còn ${count} tên chưa có trả lời. Mỗi văn bản trả lời ghi một lần.`,
     scan: "1. Tải lên văn bản trả lời",
@@ -46,7 +47,7 @@ export const answerMessages = defineMessages({
     number: "Số văn bản",
     numberHint: "Ghi đủ số và ký hiệu, ví dụ: 614/QĐ-UBND",
     numberError: "Ghi số văn bản, ví dụ: 614/QĐ-UBND",
-    numberTaken: "Văn bản mang số này đã được ghi nhận cho tờ trình. Xin xem lại số",
+    numberTaken: "Văn bản mang số này đã được ghi nhận cho tờ trình với một ngày khác. Xin xem lại số và ngày",
     date: "Ngày của văn bản",
     issuer: "Cơ quan hoặc người ban hành",
     granted: "Được khen thưởng",
@@ -97,6 +98,7 @@ export const answerMessages = defineMessages({
     summary: (granted, refused, left) =>
       `${granted} granted, ${refused} not granted${left > 0 ? `, ${left} with no award entered` : ""}`,
     notGranted: "not granted",
+    voided: "not granted (withdrawn, or not confirmed)",
     noEntry: "no award entered",
     noEntryTitle: "Some names get no award entry",
     noEntryWhy:
@@ -111,7 +113,7 @@ export const answerMessages = defineMessages({
     corrected: "Corrected",
     printedAs: (name) => `listed as ${name}`,
     reprint: "Print the certificate again (PDF)",
-    pdfsUnchanged: "The PDFs that were drawn or signed before the correction stay as they were.",
+    pdfsUnchanged: "The signed paper, and files that were downloaded before the correction, stay as they were.",
     record: "Record an answer",
     left: (count) => `Names without an answer: ${count}. Record each answering document once.`,
     scan: "1. Upload the answer",
@@ -123,7 +125,7 @@ export const answerMessages = defineMessages({
     number: "Number",
     numberHint: "With its code, for example: 614/QĐ-UBND",
     numberError: "Enter the document’s number, for example: 614/QĐ-UBND",
-    numberTaken: "A document with this number is already recorded for this submission",
+    numberTaken: "A document with this number is already recorded for this submission, with another date",
     date: "Date of the document",
     issuer: "Issued by",
     granted: "Granted",

@@ -96,16 +96,20 @@ async function recordAnswer(
   });
   if (!form.values) return showSettled(deps, request, settled, { form }, form.status);
 
-  const { number, date, issuer } = form.values;
+  const { number: typedNumber, date, issuer } = form.values;
   const outcomes = listOutcomes(submission, form.values);
   const lines = mapAnsweredLines(answers);
-  const sameNumber = answers.find((answer) => hasSameNumber(citeAnswer(answer, lines), { number, date }));
-  const isRepeat = sameNumber?.date === date && hasOutcomes(sameNumber, outcomes);
-  if (isRepeat) return seeOther(path);
+  const sameNumber = answers
+    .map((answer) => ({ answer, cited: citeAnswer(answer, lines) }))
+    .filter(({ cited }) => hasSameNumber(cited, { number: typedNumber, date }));
+  const samePaper = sameNumber.filter(({ cited }) => cited.date === date);
+  if (samePaper.some(({ answer }) => hasOutcomes(answer, outcomes))) return seeOther(path);
 
+  // A name that was overlooked joins its paper under the first spelling, so that one correction reaches all its lines.
+  const number = samePaper[0]?.cited.number ?? typedNumber;
   const answered = findEarlierOutcome(answers, outcomes);
   const checked = withErrors(form, {
-    number: sameNumber && messages.numberTaken,
+    number: sameNumber.length > 0 && samePaper.length === 0 && messages.numberTaken,
     granted: answered && messages.answered(answered.name),
   });
   if (uploadStatus.pending.length > 0) return showSettled(deps, request, settled, { form: checked }, 409);

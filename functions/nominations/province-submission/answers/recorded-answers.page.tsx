@@ -9,30 +9,37 @@ import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { citeAnswer, mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import {
+  type AnsweredLine,
+  citeAnswer,
+  lineAwardState,
+  type LineAwardState,
+  mapAnsweredLines,
+  type SubmissionAnswer,
+} from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { answerMessages } from "./answers.messages.ts";
-
-type Line = SubmissionAnswer["outcomes"][number];
 
 type Props = {
   readonly submission: ProvinceSubmission;
   readonly answers: readonly SubmissionAnswer[];
   readonly units: readonly Organisation[];
-  readonly voided: readonly { readonly id: string }[];
+  readonly voidedIds: ReadonlySet<string>;
 };
 
 /** Renders what a paper granted and refused, as it stands after corrections. */
-export function RecordedAnswers({ submission, answers, units, voided }: Props) {
+export function RecordedAnswers({ submission, answers, units, voidedIds }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = answerMessages[language];
   const isProposal = submission.kind === "proposal";
 
-  const label = ({ entry, name }: Line) => labelLine(name, submission.entries[entry]?.nominee, units);
-  const describe = (line: Line) => {
-    const refusal = line.hasLeft ? messages.noEntry : messages.notGranted;
+  const label = ({ entry, name }: AnsweredLine) => labelLine(name, submission.entries[entry]?.nominee, units);
+  const describe = (line: AnsweredLine) => {
+    const state = lineAwardState(line, voidedIds);
+    if (state === "voided") return `${label(line)}: ${messages.voided}`;
+    const refusal = state === "left" ? messages.noEntry : messages.notGranted;
     return `${label(line)}: ${line.granted ? getAward(line.granted.award).name[language] : refusal}`;
   };
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
@@ -55,7 +62,7 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
                 {line.name !== submission.entries[line.entry]?.name &&
                   ` (${messages.printedAs(submission.entries[line.entry]?.name ?? "")})`}
                 {isProposal && `. ${cite(line.answer)}`}
-                {submission.certificateSheets && !voided.some(({ id }) => id === line.granted?.earlierAwardId) && (
+                {submission.certificateSheets && lineAwardState(line, voidedIds) === "held" && (
                   <>
                     {". "}
                     <a href={`${pagePathname(pageContext)}?file=certificate-${line.entry}`}>
@@ -76,8 +83,10 @@ export function RecordedAnswers({ submission, answers, units, voided }: Props) {
           const { issuer, scan, outcomes, recorded, state } = answer;
           const paper = citeAnswer(answer, current);
           const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
-          const grantedCount = lines.filter(({ granted }) => granted).length;
-          const leftCount = lines.filter(({ hasLeft }) => hasLeft).length;
+          const count = (wanted: LineAwardState) =>
+            lines.filter((line) => lineAwardState(line, voidedIds) === wanted).length;
+          const grantedCount = count("held");
+          const leftCount = count("left");
           const refusedCount = lines.length - grantedCount - leftCount;
           return (
             <Fold title={cite(paper)} result={messages.summary(grantedCount, refusedCount, leftCount)}>

@@ -13,7 +13,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import { awaitsAnswer } from "#schemas/submissions/province-submission.ts";
-import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import { listCertifiedLines, mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { UploadStatus } from "../../documents/files.rules.ts";
 import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
@@ -58,6 +58,8 @@ export function SettledSubmissionPage(props: Props) {
   const { submission, answers, answering } = props;
   const { issue, state, kind } = submission;
   const facts = submissionFactMessages[language];
+  const voidedIds = new Set(props.voided.map(({ id }) => id));
+  const hasCertificates = listCertifiedLines(submission, mapAnsweredLines(answers), voidedIds).length > 0;
   const scanErrors = [
     ...(answering?.scanError ? [{ field: "answer-file", message: answering.scanError }] : []),
     ...(answering ? refusalErrors(props, "answer") : []),
@@ -91,13 +93,13 @@ export function SettledSubmissionPage(props: Props) {
           <h2>{getSubmissionMessages(language, kind).issue.signedCopy}</h2>
           <Files {...props} part="signed" />
           <SignatureFacts verdict={issue} />
-          <CertificatesLink {...props} />
+          {hasCertificates && <CertificatesLink {...props} />}
           {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}
           <Files {...props} part="minutes" />
         </>
       )}
       {kind === "proposal" && state === "issued" && <Bundle {...props} />}
-      {answers.length > 0 && <RecordedAnswers {...props} />}
+      {answers.length > 0 && <RecordedAnswers {...props} voidedIds={voidedIds} />}
       {answering && <AnswerForm {...props} {...answering} scanErrors={scanErrors} />}
     </SubmissionLayout>
   );

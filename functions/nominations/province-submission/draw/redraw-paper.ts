@@ -3,7 +3,7 @@ import { docxReply, pdfReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
-import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { numberCertificates, renameHolder } from "./commendation-document.rules.ts";
 import { storePaperPdf } from "./store-paper-files.ts";
 import { buildWordPaper } from "./word-paper.rules.ts";
@@ -38,23 +38,38 @@ export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSub
   return { ...numbered, certificateSheets: await storePaperPdf(deps, numbered, pdf) };
 }
 
-/** Draws the certificate of one line again, under the name that a confirmed correction gave it. */
-export async function reprintCertificate(
+/**
+ * Draws a recorded decision's certificates as its lines stand today: under their corrected names, and without those
+ * whose award was voided. `onlyLine` chooses one line by its index.
+ */
+export async function printCertificates(
   deps: RedrawDeps,
-  { id, number, entries, drawn, certificateSheets }: ProvinceSubmission,
-  index: number,
+  submission: ProvinceSubmission,
+  onlyLine?: number,
 ): Promise<Reply> {
-  const line = mapAnsweredLines(await deps.submissions.listAnswers(id)).get(index);
-  const grant = line?.granted && (await deps.earlierAwards.find(line.granted.earlierAwardId));
-  const listed = entries[index];
-  if (!certificateSheets || !listed || !grant?.corrects || isVoided(grant))
-    throw new NotFound(`Line ${index} of submission ${id} has no corrected certificate`);
+  const { id, number, entries, drawn, certificateSheets } = submission;
+  const answers = await deps.submissions.listAnswers(id);
+  const lines = mapAnsweredLines(answers);
+  const grants = await deps.earlierAwards.findMany(answers.flatMap((answer) => listGrantedEntries(submission, answer)));
+  const voidedIds = new Set(grants.filter(isVoided).map((grant) => grant.id));
+  const printed = listCertifiedLines(submission, lines, voidedIds).filter((index) => index === (onlyLine ?? index));
+  if (!certificateSheets || printed.length === 0) throw new NotFound(`Submission ${id} has no such certificate`);
+
   const [sheets, decision] = await Promise.all([loadContent(deps, certificateSheets), loadContent(deps, drawn)]);
   if (!("holders" in sheets && "articles" in decision)) throw new Altered(`Submission ${id} holds other papers`);
+
   const rows = decision.appendix?.rows ?? decision.articles[0]?.awardees;
-  const names = { listed: listed.name, inDecision: rows?.[index]?.name, corrected: grant.nominee };
-  const holders = sheets.holders.slice(index, index + 1).map((holder) => renameHolder(holder, names));
-  return pdfReply(await deps.drawCertificates({ ...sheets, holders }), `giay-khen-${number}-${index + 1}.pdf`);
+  const holders = sheets.holders.flatMap((holder, index) => {
+    const listed = entries[index]?.name;
+    if (listed === undefined || !printed.includes(index)) return [];
+    return renameHolder(holder, {
+      listed,
+      inDecision: rows?.[index]?.name,
+      corrected: lines.get(index)?.name ?? listed,
+    });
+  });
+  const suffix = onlyLine === undefined ? "" : `-${onlyLine + 1}`;
+  return pdfReply(await deps.drawCertificates({ ...sheets, holders }), `giay-khen-${number}${suffix}.pdf`);
 }
 
 /** The PDF's own content is read, because the registry and the wording may have changed since it was drawn. */
