@@ -4,6 +4,7 @@ import { normaliseUnitForMatch, slugify } from "../values/normalise-text.ts";
 import { awardScope } from "./award-claims.rules.ts";
 import { selectNomineeAwards } from "./award-history.rules.ts";
 import { parseCitation } from "./award-standing.rules.ts";
+import { hasSameNumber } from "./decisions/decision-number.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 
 type AwardRecord = Pick<PastAward, "award" | "citation" | "revokedBy" | "year">;
@@ -39,9 +40,8 @@ function citeOnePaper(a: AwardRecord, b: AwardRecord): boolean {
   if (a.citation === undefined || b.citation === undefined)
     return a.year === b.year && [a, b].some((one) => (one.citation ?? one.revokedBy) === undefined);
   const [first, second] = [parseCitation(a.citation), parseCitation(b.citation)];
-  const numberIn = (text: string) => /[1-9]\d*/u.exec(text)?.[0] ?? text;
   const isSameDay = first.date !== undefined && first.date === second.date;
-  return numberIn(first.number) === numberIn(second.number) && (a.year === b.year || isSameDay);
+  return hasSameNumber(first, second) && (a.year === b.year || isSameDay);
 }
 
 /**

@@ -41,6 +41,7 @@ const submissionMessages = defineMessages({
       numberHint: (code: string) =>
         `Thường để trống: văn thư cấp số sau khi ký, và ông/bà nhập số, ngày khi tải lên bản đã ký. Nếu đã có số, ghi phần số, ví dụ 12; hệ thống in 12/${code}.`,
       numberError: "Ghi số tờ trình từ 1 đến 99999, có thể kèm một chữ cái không dấu, ví dụ: 12 hoặc 12a",
+      otherYear: (year: number) => `Số ghi năm ${year}, nhưng ngày của văn bản thuộc năm khác. Xin xem lại số và ngày`,
       numberTaken: "Liên minh đã gửi một tờ trình mang số này trong cùng năm. Xin lấy số khác",
       date: "Ngày của tờ trình",
       dateHint: "Chỉ dùng khi đã ghi số ở trên.",
@@ -181,6 +182,7 @@ const submissionMessages = defineMessages({
       numberHint: (code) =>
         `Usually left empty: your clerk numbers the paper once it is signed, and you enter the number and date with the signed copy. If it has a number already, enter only that: 12 is printed as 12/${code}.`,
       numberError: "Enter a number from 1 to 99999, with at most one unaccented letter, for example: 12 or 12a",
+      otherYear: (year) => `The number names the year ${year}, but the date is in another. Check both`,
       numberTaken: "Your alliance has sent a submission with this number in the same year",
       date: "Date of the submission",
       dateHint: "Used only if you enter a number above.",

@@ -41,24 +41,47 @@ export const verifyPathForCitation = (cited: string, day: LocalDate): string =>
 /** The parts of a decision number that could be parsed from user input. */
 type ParsedDecisionNumber = { readonly number?: DecisionNumber; readonly year?: number };
 
-const numberPattern = new RegExp(
-  [
-    String.raw`^(?:(?:quyet dinh|qd|decision) ?)?(?:(?:so|no\.?) ?)?:? ?0*(?<number>\d{1,6}[a-z]??)(?!\d)`,
-    String.raw`(?:[/-](?<before>[12]\d{3}))?`,
-    String.raw`(?:[/ -]?qd(?:[ -]?(?:lmhtx ?vn|lmhtx|\.\.\.|…))?-?)?`,
-    String.raw`(?:(?:[/-]|,? |,)(?:nam |of )?(?<after>[12]\d{3})`,
-    String.raw`|,? ?(?:ngay )?\d{1,2}(?:[/.-]\d{1,2}[/.-]| thang \d{1,2} nam )(?<dated>\d{4}))?[.,]?$`,
-  ].join(""),
-  "u",
-);
+/** People often leave out the `VN` of the national Alliance's code. */
+const nationalCodes = [decisionCode, "QĐ-LMHTX"];
 
 /**
- * Parses a decision number as people write it, with or without accents: `178`, `203a`, `01/2022`, `Số: 1/QĐ-LMHTXVN`,
- * `01/2022/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`. Input with any other text, such as another body's code,
- * yields no number.
+ * Parses a paper's number as people write it, with or without accents: `178`, `203a`, `01/2022`, `Số: 1/QĐ-LMHTXVN`,
+ * `01/2022/QĐ-LMHTXVN` or `178/QĐ – LMHTXVN, ngày 08/5/2019`. `codes` are those that its issuer prints after the number.
+ * Input with any other text, such as another body's code, yields no number.
  */
-export function parseDecisionNumber(input: string): ParsedDecisionNumber {
-  const text = input
+export function parseDecisionNumber(input: string, codes: readonly string[] = nationalCodes): ParsedDecisionNumber {
+  const { number: typed, before, after, dated } = buildNumberPattern(codes).exec(simplify(input))?.groups ?? {};
+  const number = readDecisionNumber(typed && withoutSeparators(typed));
+  // Without their accents, 203đ and 203ă would pass for the different numbers 203d and 203a.
+  const isAccented =
+    typeof number === "string" && !withoutSeparators(input.normalize("NFC").toLowerCase()).includes(number);
+  if (number === undefined || isAccented) return {};
+  const year = dated ?? after ?? before;
+  return { number, ...(year !== undefined && { year: Number(year) }) };
+}
+
+/** A code is a kind of paper and its issuer, such as `QĐ` and `LMHTX`. The issuer may be left out. */
+function buildNumberPattern(codes: readonly string[]): RegExp {
+  const endings = codes.map((code) => {
+    const [kind, ...issuer] = simplify(code).split(/[^a-z\d]+/u);
+    const issuerPattern = [...issuer.join("")].join("[ .-]?");
+    return String.raw`${kind}(?:[ -]?(?:${issuerPattern}|\.\.\.|…))?-?`;
+  });
+  return new RegExp(
+    [
+      String.raw`^(?:(?:quyet dinh|qd|decision|to trinh) ?)?(?:(?:so|no\.?) ?)?:? ?`,
+      String.raw`0*(?<number>(?:\d{1,3}\.\d{3}|\d{1,6})(?:[ .-]?[a-z])??)(?!\d)`,
+      String.raw`(?:[/-](?<before>[12]\d{3}))?`,
+      String.raw`(?:[/ -]?(?:${endings.join("|")}))?`,
+      String.raw`(?:(?:[/-]|,? |,)(?:nam |of )?(?<after>[12]\d{3})`,
+      String.raw`|,? ?(?:ngay )?\d{1,2}(?:[/.-]\d{1,2}[/.-]| thang \d{1,2} nam )(?<dated>\d{4}))?[.,]?$`,
+    ].join(""),
+    "u",
+  );
+}
+
+const simplify = (text: string): string =>
+  text
     .normalize("NFD")
     .toLowerCase()
     .replaceAll(/\p{M}/gu, "")
@@ -67,13 +90,27 @@ export function parseDecisionNumber(input: string): ParsedDecisionNumber {
     .replaceAll(/\s+/gu, " ")
     .replaceAll(/ ?([/-]) ?/gu, "$1")
     .trim();
-  const { number: typed, before, after, dated } = numberPattern.exec(text)?.groups ?? {};
-  const number = readDecisionNumber(typed);
-  // Without their accents, 203đ and 203ă would pass for the different numbers 203d and 203a.
-  const isAccented = typeof number === "string" && !input.normalize("NFC").toLowerCase().includes(number);
-  if (number === undefined || isAccented) return {};
-  const year = dated ?? after ?? before;
-  return { number, ...(year !== undefined && { year: Number(year) }) };
+
+const withoutSeparators = (text: string): string => text.replaceAll(/[\s.-]/gu, "");
+
+/** Any body's paper as somebody cited it. Without `date`, the year may stand in `number`. */
+type CitedPaper = { readonly number: string; readonly date?: LocalDate | undefined };
+
+/**
+ * Whether two citations have the same digits and letter, in the same year: 47, 47a and next year's 47 are three papers.
+ * A citation without a year fits any. People word the rest as they like, so it is not compared.
+ */
+export function hasSameNumber(a: CitedPaper, b: CitedPaper): boolean {
+  const [first, second] = [readCitedNumber(a), readCitedNumber(b)];
+  const isSameYear = first.year === undefined || second.year === undefined || first.year === second.year;
+  return first.number === second.number && isSameYear;
+}
+
+function readCitedNumber({ number: cited, date }: CitedPaper) {
+  const text = cited.normalize("NFC").toLowerCase();
+  const [number = text] = /[1-9]\d*(?:\.\d{3}(?!\d))?(?:[ .-]?\p{L}(?!\.?\p{L}))?/u.exec(text) ?? [];
+  const [, citedYear] = /\d(?:[/.-]| năm )((?:19|20)\d\d)(?!\d)/u.exec(text) ?? [];
+  return { number: withoutSeparators(number), year: date?.slice(0, 4) ?? citedYear };
 }
 
 export const numberClaimKey = (number: DecisionNumber, year: number): string =>

@@ -7,6 +7,7 @@ import {
   compareLatestFirst,
   formatDecisionNumber,
   numberClaimKey,
+  hasSameNumber,
   parseDecisionNumber,
   parseYear,
   readDecisionNumber,
@@ -96,5 +97,23 @@ describe("the number of a decision", () => {
 
   it("sorts a lettered number after its plain one", () => {
     expect([204, "203b", 1000, "203a", 203].sort(compareDecisionNumbers)).toEqual([203, "203a", "203b", 204, 1000]);
+  });
+});
+
+describe("the comparison of two papers' numbers", () => {
+  const paper = { number: "47/QĐ-UBND", date: "2022-12-20" };
+
+  it.each([
+    [{ number: "047/qd-ubnd của Ủy ban", date: "2022-12-21" }, true],
+    [{ number: "47 của Ủy ban", date: "2022-12-20" }, true],
+    [{ number: "Quyết định số 47" }, true],
+    [{ number: "47/QĐ-UBND ngày 20/12/2022" }, true],
+    [{ number: "47a/QĐ-UBND", date: "2022-12-20" }, false],
+    [{ number: "47 A/QĐ-UBND", date: "2022-12-20" }, false],
+    [{ number: "470/QĐ-UBND", date: "2022-12-20" }, false],
+    [{ number: "47/QĐ-UBND", date: "2023-01-12" }, false],
+    [{ number: "47/QĐ-UBND ngày 12 tháng 01 năm 2023" }, false],
+  ])("finds %j the same: %s", (other, isSame) => {
+    expect([hasSameNumber(paper, other), hasSameNumber(other, paper)]).toEqual([isSame, isSame]);
   });
 });

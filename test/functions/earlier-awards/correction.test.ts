@@ -368,17 +368,18 @@ it.each([
   });
 });
 
-it("prints no giấy khen for a line that is uncorrected, missing or withdrawn", async () => {
+it("prints no giấy khen for a line that is missing or withdrawn", async () => {
   const paperId = await commendTwo();
   await act("desk", await correct(paperId, "Lê Ân", "COMMENDATION"), "withdraw");
   expect(parsePage(await deps.request("lan", paperId)).text).not.toContain("In lại giấy khen");
-  for (const index of [0, 1, 2])
+  for (const index of [0, 2])
     await expect(deps.request("lan", `${paperId}?file=certificate-${index}`)).rejects.toMatchObject({
       name: "NotFound",
     });
 });
 
-it("frees a mistyped number for the paper that really bears it", async () => {
+/** Lan sends a proposal of two names. `record` grants one of them by a paper, and returns the status. */
+async function proposeTwo() {
   const ids = [nominationId, anId("n", 2)];
   const saved = await Promise.all(
     ["Lê Ánh", "Lê Bảy"].map((name, index) => {
@@ -398,20 +399,38 @@ it("frees a mistyped number for the paper that really bears it", async () => {
   const paperId = (await deps.request("lan", query, { fields })).headers!["location"]!.split("/").at(-1)!;
   await deps.uploadScan(paperId, "submission-letter");
   await deps.request("lan", paperId, { fields: { how: "scan" } });
-  const record = async (granted: string) => {
-    const answer = { number: "614/QĐ", date: "10/10/2022", issuer: "Tỉnh", granted };
+  const record = async (index: number, paper: Record<string, string> = {}) => {
+    await deps.uploadScan(paperId, "evidence");
+    const answer = { number: "614/QĐ", date: "10/10/2022", issuer: "Tỉnh", granted: ids[index]!, ...paper };
     return (await deps.request("lan", paperId, { fields: answer })).status;
   };
-  await deps.uploadScan(paperId, "evidence");
-  await record(ids[0]!);
-  await deps.uploadScan(paperId, "evidence");
-  expect(await record(ids[1]!)).toBe(422);
+  await record(0);
+  return { paperId, record };
+}
+
+it.each([
+  ["0614/qd", "614/QĐ"],
+  ["614", "614/QĐ"],
+  ["614a/QĐ", "614a/QĐ"],
+  ["614/UBND-NC", "614/UBND-NC"],
+])("records an overlooked name, typed with %s, under %s", async (number, recorded) => {
+  const { paperId, record } = await proposeTwo();
+  expect(await record(1, { number })).toBe(303);
+  const numbers = (await deps.submissions.listAnswers(paperId)).map((answer) => answer.number);
+  expect(numbers.toSorted()).toEqual(["614/QĐ", recorded].toSorted());
+});
+
+it("frees a mistyped number for the paper that really bears it", async () => {
+  const { paperId, record } = await proposeTwo();
+  deps.clock.set("2022-10-11T03:00:00.000Z");
+  const nextDay = { date: "11/10/2022" };
+  expect(await record(1, nextDay)).toBe(422);
 
   const { headers } = await openForm("lan", paperId, { ...line, number: "641/QĐ" });
   const id = headers!["location"]!.split("/").at(-1)!;
   await act("lan", id, "send");
   await act("desk", id, "confirm");
-  expect(await record(ids[1]!)).toBe(303);
+  expect(await record(1, nextDay)).toBe(303);
   expect(parsePage(await deps.request("lan", paperId)).text).toMatch(/số 614\/QĐ[^]*Lê Bảy \(HTX Pô Kô\): Bằng khen/u);
 });
 

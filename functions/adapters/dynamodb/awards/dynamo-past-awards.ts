@@ -1,3 +1,5 @@
+import { parseCitation } from "#schemas/rules/award-standing.rules.ts";
+import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import * as z from "zod";
 import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -65,8 +67,8 @@ export function createPastAwardMethods(table: WorkTable): Pick<Registry, "listPa
 /** A registry file may describe this system's own award, with a citation in its own words or none. */
 function isFromOtherDecision(stored: PastAward | undefined, { citation }: PastAward): boolean {
   if (stored?.citation === undefined || citation === undefined) return false;
-  const numberIn = (text: string) => /[1-9]\d*/u.exec(text)?.[0];
-  return stored.decidedHere === true ? stored.citation !== citation : numberIn(stored.citation) !== numberIn(citation);
+  if (stored.decidedHere === true) return stored.citation !== citation;
+  return !hasSameNumber(parseCitation(stored.citation), parseCitation(citation));
 }
 
 const serialiseKey = (award: PastAward): string => canonicalJson(buildAwardKey(award));

@@ -1,3 +1,4 @@
+import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
@@ -123,9 +124,12 @@ export const listOutcomes = ({ entries }: ProvinceSubmission, values: AnswerValu
     return values.refused.includes(key) ? [{ entry: index, award: undefined }] : [];
   });
 
-/** `0614/qd-ubnd` is `614/QĐ-UBND`. Numbers start again each year. */
-export function hasSameNumber(answer: NumberAndDate, other: NumberAndDate): boolean {
-  const toKey = ({ number, date }: NumberAndDate) =>
-    `${date.slice(0, 4)} ${normaliseForSearch(number).replaceAll(/^\D*0*|\s/gu, "")}`;
-  return toKey(answer) === toKey(other);
+/**
+ * `0614/qd-ubnd` and `614` are `614/QĐ-UBND`. A grantor numbers its decisions apart from its letters, and several bodies
+ * may answer one proposal, so `614/UBND-NC` is another paper.
+ */
+export function hasSameNumberAndCode(answer: NumberAndDate, other: NumberAndDate): boolean {
+  const toCode = ({ number }: NumberAndDate) => normaliseForSearch(number).replaceAll(/^\D*|[\d\s]/gu, "");
+  const [first, second] = [toCode(answer), toCode(other)];
+  return hasSameNumber(answer, other) && (first.startsWith(second) || second.startsWith(first));
 }

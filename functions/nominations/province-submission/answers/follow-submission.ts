@@ -20,7 +20,7 @@ import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
 import { listEmployerIds, submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
 import type { SenderRequest, SenderSeat, SubmissionWithFiles } from "../sender.ts";
-import { answerForm, hasSameNumber, listOutcomes, type Outcome } from "./answer-form.rules.ts";
+import { answerForm, hasSameNumberAndCode, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./apply-answer.ts";
 import type { RemainingProps } from "./remaining.page.tsx";
@@ -101,7 +101,7 @@ async function recordAnswer(
   const lines = mapAnsweredLines(answers);
   const sameNumber = answers
     .map((answer) => ({ answer, cited: citeAnswer(answer, lines) }))
-    .filter(({ cited }) => hasSameNumber(cited, { number: typedNumber, date }));
+    .filter(({ cited }) => hasSameNumberAndCode(cited, { number: typedNumber, date }));
   const samePaper = sameNumber.filter(({ cited }) => cited.date === date);
   if (samePaper.some(({ answer }) => hasOutcomes(answer, outcomes))) return seeOther(path);
 

@@ -1,6 +1,11 @@
 import { expect, it } from "vitest";
-import { parsePaperNumber } from "#functions/nominations/province-submission/paper-number.rules.ts";
+import { paperNumberField } from "#functions/nominations/province-submission/paper-number.rules.ts";
 import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
+
+function readNumber(number: string, kind = /QĐ/u.test(number) ? ("decision" as const) : undefined) {
+  const input = new URLSearchParams({ number, date: "10/10/2026" });
+  return paperNumberField({ label: "Số", error: "Sai" }, { kind }).read(input, "number", "vi");
+}
 
 it.each([
   ["47", 47],
@@ -8,13 +13,15 @@ it.each([
   ["1.200", 1200],
   ["47/TTr-LMHTX", 47],
   ["Số: 47/QĐ-LMHTX", 47],
+  ["47/2026/QĐ-LMHTX", 47],
+  ["Tờ trình số 47/TTr - LMHTX ngày 10/10/2026", 47],
   ["47a", "47a"],
   ["07A", "7a"],
   ["47k", "47k"],
   ["47 B/TTr-LMHTX", "47b"],
   ["số 47a /QĐ-LMHTX", "47a"],
 ])("reads %j as %j", (typed, number) => {
-  expect(parsePaperNumber(typed)).toBe(number);
+  expect(readNumber(typed)).toMatchObject({ value: number });
 });
 
 it.each([
@@ -27,12 +34,18 @@ it.each([
   "47 bis",
   "47a8",
   "4,5",
+  "2 nghìn",
+  "47/QĐ-UBND",
   "100000",
   "100000a",
   "05/01/2027",
   "/TTr-LMHTX",
 ])("reads no number in %j", (typed) => {
-  expect(parsePaperNumber(typed)).toBeUndefined();
+  expect(readNumber(typed)).toEqual({ error: "Sai" });
+});
+
+it("refuses a year in the number that contradicts the date", () => {
+  expect(readNumber("47/2025/QĐ-LMHTX")).toEqual({ error: expect.stringContaining("Số ghi năm 2025") });
 });
 
 it("cites one day's submissions in the order of the register", () => {
