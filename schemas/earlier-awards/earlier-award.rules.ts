@@ -1,5 +1,5 @@
 import type { AcceptedFile } from "../files/dossier.ts";
-import type { PastAward } from "../registry/registry.ts";
+import type { PastAward, Season } from "../registry/registry.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 import { EarlierAward } from "./earlier-award.ts";
 
@@ -11,8 +11,12 @@ export const toPastAward = (entry: EarlierAward): PastAward => ({
   ...(entry.namesake !== undefined && { namesake: entry.namesake }),
   year: entry.year,
   citation: `${entry.number} của ${entry.issuer}, ${entry.date}`,
-  entry: { id: entry.id, nomineeKind: entry.nomineeKind },
+  entry: { id: entry.id, nomineeKind: entry.nomineeKind, ...(entry.isExtra && { isExtra: true }) },
 });
+
+/** The mark for an entry that is recorded from a paper of this season. */
+export const markIfExtra = (season: Pick<Season, "kind"> | undefined): Pick<EarlierAward, "isExtra"> =>
+  season && season.kind !== "annual" ? { isExtra: true } : {};
 
 /**
  * Lists each wording that a line had before one of `corrections`. It is marked as revoked, so that it matches only its
@@ -38,7 +42,7 @@ export const listScanPages = ({ files }: EarlierAward): AcceptedFile[] =>
 
 /** Hashes an entry with its scan's hashes, for the seat log. */
 export const earlierAwardDigest = (entry: EarlierAward, sha256: (text: string) => string): string =>
-  digestWithout(EarlierAward.parse(entry), ["version"], sha256);
+  digestWithout(EarlierAward.parse(entry), ["isExtra", "version"], sha256);
 
 /** Whether an entry was found to be a mistake. */
 export const isVoided = ({ state }: Pick<EarlierAward, "state">): boolean =>

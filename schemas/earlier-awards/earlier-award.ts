@@ -58,6 +58,11 @@ export const EarlierAward = z.object({
   replacedBy: Id.optional(),
   /** A registry file's row stood for this grant when it was confirmed, so only that row is listed. */
   isInRegistryFile: z.literal(true).optional(),
+  /**
+   * Its paper belongs to a season that is not annual, so it is not the year's one flag or title. It only repeats that
+   * season's kind, and no hash covers it.
+   */
+  isExtra: z.literal(true).optional(),
   entered: Act,
   sent: Act.optional(),
   answered: Act.optional(),

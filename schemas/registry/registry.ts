@@ -225,6 +225,8 @@ export const PastAward = z.object({
   /** Set if the nominee already had a row for this award and year. Its key then includes its citation. */
   isRepeat: z.literal(true).optional(),
   /** Set if it is a confirmed `EarlierAward`: it counts for eligibility, and is never public. */
-  entry: z.object({ id: Id, nomineeKind: z.enum(["collective", "individual"]) }).optional(),
+  entry: z
+    .object({ id: Id, nomineeKind: z.enum(["collective", "individual"]), isExtra: z.literal(true).optional() })
+    .optional(),
 });
 export type PastAward = z.infer<typeof PastAward>;

@@ -7,17 +7,19 @@ import { parseCitation } from "./award-standing.rules.ts";
 import { hasSameNumber } from "./decisions/decision-number.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 
-type AwardRecord = Pick<PastAward, "award" | "citation" | "revokedBy" | "year">;
+type AwardRecord = Pick<PastAward, "award" | "citation" | "entry" | "revokedBy" | "year">;
 
 /**
  * Finds a record's award among those that `selectOwnAwards` returns for its nominee. Two records are one award if they
- * cite one paper, or if both stand and the award is granted once in a life or once for that year.
+ * cite one paper, or if both stand and the award is granted once in a life or once for that year. A thematic
+ * season's flag is not the year's.
  */
 export function findSameAward<Past extends AwardRecord>(record: AwardRecord, own: readonly Past[]): Past | undefined {
   const { once, pledged, perCluster } = isAwardCode(record.award) ? getAward(record.award) : noLimit;
+  const isSameYearly = (past: AwardRecord) =>
+    (pledged || perCluster) && past.year === record.year && !past.entry?.isExtra && !record.entry?.isExtra;
   const excludes = (past: AwardRecord) =>
-    (past.revokedBy ?? record.revokedBy) === undefined &&
-    (once || ((pledged || perCluster) && past.year === record.year));
+    (past.revokedBy ?? record.revokedBy) === undefined && (once || isSameYearly(past));
   const alike = own.filter((past) => slugify(past.award) === slugify(record.award));
   return alike.find((past) => citeOnePaper(past, record)) ?? alike.find(excludes);
 }

@@ -2,7 +2,7 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
-import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, isVoided, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
@@ -84,6 +84,7 @@ export async function buildCorrection(
       ...(isForWholePaper && paper.paper && { wholePaper: true }),
       ...(isUnchecked && { recorder: old.entered }),
     },
+    ...markIfExtra(await deps.registry.findSeason(submission.seasonId)),
     entered,
     version: 0,
   };

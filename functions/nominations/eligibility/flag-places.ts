@@ -1,7 +1,7 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
-import { competesIn, proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
+import { competesIn, hasGroupVotes, proposedAward, sharesYearPlaces } from "#schemas/rules/registry/cluster.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import type { FullGroup } from "./warnings.page.tsx";
 
@@ -23,7 +23,7 @@ export async function findFullGroup(
   if (!competition) return undefined;
 
   const { season, group } = competition;
-  const placed = await loadPlacedNominations(deps, group.id, season.year);
+  const placed = await loadPlacedNominations(deps, group.id, season);
   const flagCount = placed.filter((one) => proposedAward(one) === one.award).length;
   if (flagCount < season.flagsPerCluster) return undefined;
 
@@ -39,20 +39,20 @@ export async function findCompetition(
   if (!hasLimitedPlaces(competitor) || hasPlace(competitor)) return undefined;
 
   const season = await deps.registry.findSeason(competitor.seasonId);
-  if (season?.kind !== "annual") return undefined;
+  if (!season || !hasGroupVotes(season)) return undefined;
 
   const groups = await deps.registry.listClusters(season.year, season.allianceId);
   const group = groups.find((one) => competesIn(one, competitor));
   return group && { season, group };
 }
 
-/** Loads the nominations to which a group's announced votes of a year gave a flag or a certificate of merit. */
+/** Loads the nominations to which a group's announced votes gave a flag or a certificate of merit. */
 async function loadPlacedNominations(
   { nominations, sessions }: Pick<Deps, "nominations" | "sessions">,
   clusterId: string,
-  year: number,
+  season: Season,
 ) {
-  const votes = await loadVotesOfYear({ sessions }, clusterId, year);
+  const votes = await loadVotesForPlaces({ sessions }, clusterId, season);
   const ids = votes
     .flatMap((held) => [
       ...held.sessions.flatMap(({ candidates }) => candidates),
@@ -63,9 +63,11 @@ async function loadPlacedNominations(
   return (await nominations.findMany([...new Set(ids)])).filter(hasPlace);
 }
 
-/** Loads a group's announced sessions and all its meetings, for each season that shares the year's places. */
-export async function loadVotesOfYear({ sessions }: Pick<Deps, "sessions">, clusterId: string, year: number) {
-  const { seasonIds } = await sessions.findClusterYear(clusterId, year);
+/** Loads a group's announced sessions and all its meetings, for each season that shares its places with this one. */
+export async function loadVotesForPlaces({ sessions }: Pick<Deps, "sessions">, clusterId: string, season: Season) {
+  const seasonIds = sharesYearPlaces(season)
+    ? (await sessions.findClusterYear(clusterId, season.year)).seasonIds
+    : [season.id];
   return Promise.all(
     seasonIds.map((seasonId) =>
       sessions.listByBody({ seasonId, body: "cluster", clusterId }, ({ state }) => state === "announced"),

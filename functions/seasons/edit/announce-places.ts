@@ -2,7 +2,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Person, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { leaderSeat } from "#schemas/rules/registry/cluster.rules.ts";
+import { hasGroupVotes, leaderSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { usesBlocs } from "../province-season.rules.ts";
 import { newPlacesMail } from "./season-changes.mails.ts";
@@ -29,7 +29,7 @@ export async function announcePlaces(deps: PlacesDeps, eventNumber: string): Pro
   await deps.mailer.send(...[...leaders.values()].map((to) => newPlacesMail(`places-${eventNumber}`, season, to, url)));
 }
 
-const offersPlaces = (season: Season): boolean => season.kind === "annual" && !season.removed && usesBlocs(season);
+const offersPlaces = (season: Season): boolean => hasGroupVotes(season) && !season.removed && usesBlocs(season);
 
 async function loadLeadersById({ clock, registry }: PlacesDeps, season: Season): Promise<Map<string, Person>> {
   const today = toLocalDate(clock.now());

@@ -7,6 +7,7 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { hasGroupVotes } from "#schemas/rules/registry/cluster.rules.ts";
 import { mayBeSameSpelling } from "#schemas/values/normalise-text.ts";
 import { checkPlaces } from "../province-season.rules.ts";
 import { seasonMessages } from "../season.messages.ts";
@@ -67,7 +68,7 @@ async function checkChangedPlaces(
   const hasFewerFlags = flagsPerCluster < before.flagsPerCluster;
   const hasFewerMerits = meritsPerCluster < (before.meritsPerCluster ?? 0);
   const { errors } = seasonMessages[language];
-  for (const cluster of after.kind === "annual" && (hasFewerFlags || hasFewerMerits) ? clusters : []) {
+  for (const cluster of hasGroupVotes(after) && (hasFewerFlags || hasFewerMerits) ? clusters : []) {
     const { ofYear } = await loadWaitingListWithHistory(deps, before, { kind: "cluster", cluster });
     const { flags, merits } = countTakenPlaces(before, ofYear);
     if (hasFewerFlags && flags > flagsPerCluster) return { flags: errors.placesTaken(cluster.name, flags) };

@@ -7,7 +7,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Openings } from "#functions/ports/votes/sessions.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
-import { competesIn } from "#schemas/rules/registry/cluster.rules.ts";
+import { competesIn, hasGroupVotes, sharesYearPlaces } from "#schemas/rules/registry/cluster.rules.ts";
 import { roundCandidates, isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
@@ -33,7 +33,7 @@ export type WaitingListWithHistory = WaitingList &
     /** The body's sessions in the season, except announced ones that had no flag places. */
     readonly earlier: readonly Session[];
     readonly meetings: readonly BlocMeeting[];
-    /** The same for all seasons of the year, which share a cluster's places. */
+    /** The same for all seasons that share a cluster's places with this one. */
     readonly ofYear: PlaceHolders;
   };
 
@@ -66,7 +66,9 @@ export async function loadWaitingListWithHistory(
   const [listing, own, clusterYear] = await Promise.all([
     buildWaitingList(deps, season, body, bodySessions),
     bodySessions,
-    body.kind === "cluster" ? deps.sessions.findClusterYear(body.cluster.id, season.year) : undefined,
+    body.kind === "cluster" && sharesYearPlaces(season)
+      ? deps.sessions.findClusterYear(body.cluster.id, season.year)
+      : undefined,
   ]);
   // Read after `clusterYear`, whose version then covers them.
   const otherIds = clusterYear?.seasonIds.filter((id) => id !== season.id) ?? [];
@@ -109,10 +111,11 @@ export async function loadPassedOnBodies(
  */
 export async function peekAtQueue(
   { nominations }: Pick<Deps, "nominations">,
-  { id, kind }: Season,
+  season: Season,
   body: SessionBody,
 ): Promise<{ readonly isWaiting: boolean; readonly meetingId?: string | undefined }> {
-  if (body.kind === "cluster" && kind !== "annual") return { isWaiting: false };
+  const { id } = season;
+  if (body.kind === "cluster" && !hasGroupVotes(season)) return { isWaiting: false };
   if (body.kind === "council") {
     // The request cache shares this query between seasons.
     const counts = await nominations.countOpen();

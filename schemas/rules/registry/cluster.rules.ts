@@ -61,3 +61,10 @@ export const lacksCluster = ({
 /** Returns the award to ask the grantor for. A bloc proposes its lower ranks for a lesser one. */
 export const proposedAward = ({ award, blocResult }: Pick<Nomination, "award" | "blocResult">): AwardCode =>
   blocResult?.award ?? award;
+
+/** A province's blocs vote on its flag in a season of any kind. The national clusters vote only in an annual one. */
+export const hasGroupVotes = ({ kind, allianceId }: Pick<Season, "allianceId" | "kind">): boolean =>
+  kind === "annual" || allianceId !== undefined;
+
+/** A year's annual seasons share a group's places. Any other season has places of its own. */
+export const sharesYearPlaces = ({ kind }: Pick<Season, "kind">): boolean => kind === "annual";

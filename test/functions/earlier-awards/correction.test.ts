@@ -422,7 +422,7 @@ it.each([
 
 it("frees a mistyped number for the paper that really bears it", async () => {
   const { paperId, record } = await proposeTwo();
-  deps.clock.set("2022-10-11T03:00:00.000Z");
+  deps.setNow("2022-10-11T03:00:00.000Z");
   const nextDay = { date: "11/10/2022" };
   expect(await record(1, nextDay)).toBe(422);
 

@@ -1,5 +1,3 @@
-import { parseCitation } from "#schemas/rules/award-standing.rules.ts";
-import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import * as z from "zod";
 import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
@@ -7,6 +5,8 @@ import type { Registry } from "#functions/ports/registry/registry.ts";
 import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Organisation, PastAward } from "#schemas/registry/registry.ts";
+import { parseCitation } from "#schemas/rules/award-standing.rules.ts";
+import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { aggregateAwards } from "#schemas/rules/fairness-sums.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { keys } from "../keys.ts";

@@ -18,6 +18,7 @@ import { listOpenQuestions } from "./list-open-questions.ts";
 import { numberNominations } from "./number-nominations.ts";
 import { retainPeopleLists } from "./retain-people-lists.ts";
 import type { TableScanner } from "./scan-table.ts";
+import { separateThematicFlags } from "./separate-thematic-flags.ts";
 import {
   beginSeatLog,
   indexEvents,
@@ -64,6 +65,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "list-withdrawn-grants": listWithdrawnGrants,
   "list-key-expiries": listKeyExpiries,
   "recount-open-nominations": countOpenNominations,
+  "separate-thematic-flags": separateThematicFlags,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -1,10 +1,10 @@
-import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, awardCodes, getAward, shortAwardName, isPaperAward } from "#schemas/catalogue/awards.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";

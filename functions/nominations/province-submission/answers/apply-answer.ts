@@ -3,6 +3,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { grantedAs } from "#schemas/catalogue/awards.ts";
+import { markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -94,9 +95,10 @@ export async function applyAnswer(
   const grants = listGrantedEntries(submission, answer);
   const answered = (await deps.earlierAwards.findMany(grants)).filter(({ state }) => state !== "waiting");
   const firstId = grants.find(({ id }) => !answered.some((one) => one.id === id))?.id;
+  const mark = markIfExtra(await deps.registry.findSeason(submission.seasonId));
   const done = await mapInBatches(answer.outcomes, async (outcome) => {
     if (deps.clock.now() > deadline) return false;
-    await enterInHistory(deps, submission, answer, outcome, firstId);
+    await enterInHistory(deps, submission, answer, outcome, { firstId, ...mark });
     await recordOnNomination(deps, submission, answer, outcome);
     return true;
   });
@@ -111,7 +113,7 @@ const enterInHistory = (
   submission: ProvinceSubmission,
   { id: answerId, number, date, issuer, scan, recorded }: SubmissionAnswer,
   outcome: StoredOutcome,
-  firstId: string | undefined,
+  { firstId, ...mark }: { readonly firstId: string | undefined } & ReturnType<typeof markIfExtra>,
 ) =>
   retryOnConflict(async () => {
     const { granted } = outcome;
@@ -132,6 +134,7 @@ const enterInHistory = (
       files: scan,
       state: "waiting",
       source: { submissionId: submission.id, answerId, isFirst },
+      ...mark,
       entered: { by: recorded.by, at: recorded.at },
       version: 0,
     });

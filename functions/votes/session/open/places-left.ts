@@ -1,4 +1,4 @@
-import { findCompetition, loadVotesOfYear } from "#functions/nominations/eligibility/flag-places.ts";
+import { findCompetition, loadVotesForPlaces } from "#functions/nominations/eligibility/flag-places.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
@@ -28,8 +28,8 @@ async function isFullFor(
   season: Season,
   cluster: Cluster,
 ): Promise<boolean> {
-  const { allianceId, year } = season;
-  const ofYear = await loadFinishedVotes(deps, cluster.id, year);
+  const { allianceId } = season;
+  const ofYear = await loadFinishedVotes(deps, cluster.id, season);
   if (ofYear.earlier.length + ofYear.meetings.length === 0) return false;
 
   const regulations = allianceId === undefined ? await deps.registry.listRegulations() : [];
@@ -42,8 +42,8 @@ async function isFullFor(
 }
 
 /** An unfinished vote, or a meeting that is sent back, may yet leave its places free. */
-async function loadFinishedVotes(deps: PlaceDeps, clusterId: string, year: number): Promise<PlaceHolders> {
-  const votes = await loadVotesOfYear(deps, clusterId, year);
+async function loadFinishedVotes(deps: PlaceDeps, clusterId: string, season: Season): Promise<PlaceHolders> {
+  const votes = await loadVotesForPlaces(deps, clusterId, season);
   return {
     earlier: votes.flatMap((held) => held.sessions),
     meetings: votes.flatMap((held) => held.meetings).filter(({ confirmed }) => confirmed),
