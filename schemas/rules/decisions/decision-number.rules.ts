@@ -64,7 +64,7 @@ export function parseDecisionNumber(input: string, codes: readonly string[] = na
 function buildNumberPattern(codes: readonly string[]): RegExp {
   const endings = codes.map((code) => {
     const [kind, ...issuer] = simplify(code).split(/[^a-z\d]+/u);
-    const issuerPattern = [...issuer.join("")].join("[ .-]?");
+    const issuerPattern = issuer.join("").replaceAll(/\B/gu, "[ .-]?");
     return String.raw`${kind}(?:[ -]?(?:${issuerPattern}|\.\.\.|…))?-?`;
   });
   return new RegExp(

@@ -1,12 +1,16 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { listClusterYears } from "#functions/adapters/dynamodb/migrations/list-cluster-years.ts";
+import { separateThematicFlags } from "#functions/adapters/dynamodb/migrations/separate-thematic-flags.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { loadMeetingChoices } from "#functions/votes/bloc-meeting/meeting-context.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
+import { peekAtQueue } from "#functions/votes/session/session-nominations.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { stageRecordFor } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";
@@ -73,6 +77,34 @@ it("counts a vote that was opened in data format 5", async () => {
   expect(await loadFlags()).toBe(2);
   await listClusterYears({ table, scanner: scanFromStart() });
   expect(await loadFlags()).toBe(0);
+});
+
+describe("a thematic season", () => {
+  const thematic = { ...second, kind: "thematic" } as const;
+  const makeThematic = () =>
+    dynamoWorkTable(localConfig.tables.work).write([{ at: keys.season(second.id), set: { kind: "thematic" } }]);
+  const loadFlags = async (season: Season) => (await loadMeetingChoices(deps, { season, bloc })).places.flags;
+
+  it("has its own places, and leaves the year's free", async () => {
+    await makeThematic();
+    expect((await peekAtQueue(deps, thematic, { kind: "cluster", cluster: bloc })).isWaiting).toBe(true);
+    await openInSecondSeason();
+    expect([await loadFlags(blocSeason), await loadFlags(thematic)]).toEqual([2, 0]);
+  });
+
+  it("keeps its places after the year's vote", async () => {
+    await makeThematic();
+    await deps.openVote("can-bo-1", range(1, 3));
+    expect([await loadFlags(blocSeason), await loadFlags(thematic)]).toEqual([0, 2]);
+  });
+
+  it("gives back the year's places that it took in data format 19", async () => {
+    await openInSecondSeason();
+    await makeThematic();
+    expect(await loadFlags(blocSeason)).toBe(0);
+    await separateThematicFlags({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
+    expect([await loadFlags(blocSeason), await loadFlags(thematic)]).toEqual([2, 0]);
+  });
 });
 
 it("counts no merged unit among the members who must attend a meeting", async () => {
