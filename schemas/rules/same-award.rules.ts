@@ -11,15 +11,13 @@ type AwardRecord = Pick<PastAward, "award" | "citation" | "entry" | "revokedBy" 
 
 /**
  * Finds a record's award among those that `selectOwnAwards` returns for its nominee. Two records are one award if they
- * cite one paper, or if both stand and the award is granted once in a life or once for that year. A thematic
- * season's flag is not the year's.
+ * cite one paper, or if both stand and the award is granted once in a life or once for that year.
  */
 export function findSameAward<Past extends AwardRecord>(record: AwardRecord, own: readonly Past[]): Past | undefined {
   const { once, pledged, perCluster } = isAwardCode(record.award) ? getAward(record.award) : noLimit;
-  const isSameYearly = (past: AwardRecord) =>
-    (pledged || perCluster) && past.year === record.year && !past.entry?.isExtra && !record.entry?.isExtra;
   const excludes = (past: AwardRecord) =>
-    (past.revokedBy ?? record.revokedBy) === undefined && (once || isSameYearly(past));
+    (past.revokedBy ?? record.revokedBy) === undefined &&
+    (once || ((pledged || perCluster) && isForOneYear(past, record)));
   const alike = own.filter((past) => slugify(past.award) === slugify(record.award));
   return alike.find((past) => citeOnePaper(past, record)) ?? alike.find(excludes);
 }
@@ -35,12 +33,16 @@ export function findAwardInScope(asked: AwardCode, season: Season, own: readonly
   return findSameAward({ award, year: season.year }, standing);
 }
 
+/** A thematic season's award is not the year's. */
+const isForOneYear = (a: AwardRecord, b: AwardRecord): boolean =>
+  a.year === b.year && !a.entry?.isExtra && !b.entry?.isExtra;
+
 const noLimit = { once: false, pledged: false, perCluster: false };
 
 /** People cite a paper in their own words, so only its number and its year or date are compared. */
 function citeOnePaper(a: AwardRecord, b: AwardRecord): boolean {
   if (a.citation === undefined || b.citation === undefined)
-    return a.year === b.year && [a, b].some((one) => (one.citation ?? one.revokedBy) === undefined);
+    return isForOneYear(a, b) && [a, b].some((one) => (one.citation ?? one.revokedBy) === undefined);
   const [first, second] = [parseCitation(a.citation), parseCitation(b.citation)];
   const isSameDay = first.date !== undefined && first.date === second.date;
   return hasSameNumber(first, second) && (a.year === b.year || isSameDay);

@@ -129,7 +129,7 @@ export const listOutcomes = ({ entries }: ProvinceSubmission, values: AnswerValu
  * may answer one proposal, so `614/UBND-NC` is another paper.
  */
 export function hasSameNumberAndCode(answer: NumberAndDate, other: NumberAndDate): boolean {
-  const toCode = ({ number }: NumberAndDate) => normaliseForSearch(number).replaceAll(/^\D*|[\d\s]/gu, "");
+  const toCode = ({ number }: NumberAndDate) => normaliseForSearch(number).replaceAll(/^\D+|[\d\s]/gu, "");
   const [first, second] = [toCode(answer), toCode(other)];
   return hasSameNumber(answer, other) && (first.startsWith(second) || second.startsWith(first));
 }
