@@ -87,12 +87,12 @@ const vi = (daysOf: DaysOf): Guides => ({
     steps: [
       ["Mở đường dẫn trong thư mời", "Đường dẫn là của riêng ông/bà; xin đừng chuyển cho ai."],
       ["Cho ý kiến từng đề nghị", "Hồ sơ mở được ngay trên lá phiếu."],
-      ["Xem lại rồi bỏ phiếu", "Phiếu đã bỏ không sửa được. Ông/bà nhận một mã biên nhận."],
+      ["Xem lại rồi bỏ phiếu", "Phiếu đã bỏ không sửa được. Xin chép lại mã biên nhận, vì mã chỉ hiện một lần."],
     ],
     questions: [
       [
         "Có ai biết tôi chọn gì không?",
-        "Khi phiên đang mở, mọi người chỉ thấy số phiếu đã bỏ. Sau khi công bố kết quả, biên bản ghi ai đã tham gia, và ai đọc được hộp thư của ông/bà cũng biết được ông/bà chọn gì, nhờ mã biên nhận. Nếu hộp thư dùng chung, xin nhờ quản trị viên đổi sang địa chỉ riêng. Kết quả nhất trí cũng làm lộ lựa chọn.",
+        "Khi phiên đang mở, mọi người chỉ thấy số phiếu đã bỏ. Sau khi công bố kết quả, biên bản ghi ai đã tham gia. Ai có mã biên nhận của ông/bà thì biết ông/bà chọn gì. Kết quả nhất trí cũng làm lộ lựa chọn.",
       ],
       [
         "Hồ sơ thiếu giấy tờ?",
@@ -199,12 +199,12 @@ const en = (daysOf: DaysOf): Guides => ({
     steps: [
       ["Open the link in your invitation", "The link is yours alone. Do not forward it."],
       ["Answer for each nominee", "Each dossier opens on the ballot itself."],
-      ["Review and cast", "A cast ballot cannot be changed. You get a receipt code."],
+      ["Review and cast", "A cast ballot cannot be changed. Write down your receipt code, which is shown only once."],
     ],
     questions: [
       [
         "Can anyone see my choices?",
-        "While the vote is open, people see only how many ballots were cast. After the result, the minutes list who took part, and anyone who reads your mailbox can see your choices with the receipt. If you share the mailbox, ask an administrator to enter a private address. A unanimous result also shows your choice.",
+        "While the vote is open, people see only how many ballots were cast. After the result, the minutes list who took part. Your receipt shows your choices, and so does a unanimous result.",
       ],
       [
         "What if a document is missing?",

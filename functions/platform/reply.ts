@@ -6,7 +6,7 @@ import type { PageContext } from "./pure/page-context.ts";
 
 /** A cookie to set. `maxAge` is in seconds, and 0 deletes the cookie. */
 export type SetCookie = {
-  readonly name: "session" | "acted" | "browser" | "language" | "draft-sent" | "written";
+  readonly name: "session" | "acted" | "browser" | "language" | "draft-sent" | "receipt" | "written";
   readonly value: string;
   readonly maxAge: number;
   readonly readableByScript?: boolean;

@@ -1,14 +1,11 @@
 import * as z from "zod";
 import { Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { SignedBallot } from "./ballot-box.ts";
-import { Ballot, BallotReceipt } from "./ballot.ts";
+import { Ballot } from "./ballot.ts";
 import { PinnedScan } from "./opinion.ts";
 
-/** The votes that one person transcribed from a written opinion, with the receipt once they have become a ballot. */
-export const OpinionTranscription = z.object({
-  answers: Ballot.shape.answers,
-  receipt: BallotReceipt.optional(),
-});
+/** The votes that one person transcribed from a written opinion. */
+export const OpinionTranscription = z.object({ answers: Ballot.shape.answers });
 export type OpinionTranscription = z.infer<typeof OpinionTranscription>;
 
 /** A stored transcription, encrypted so that only those who may see the scan can read it. */

@@ -25,7 +25,6 @@ export const routes = {
   ballotNominationFile: defineRoute("/ballot/{link}/nominations/{id}/files/{file}"),
   ballotRequests: defineRoute("/ballot/{link}/nominations/{id}/requests"),
   ballotOpinion: defineRoute("/ballot/{link}/opinion"),
-  ballotOpinionScan: defineRoute("/ballot/{link}/opinion/scan"),
   blocs: defineRoute("/blocs"),
   bloc: defineRoute("/blocs/{year}/{bloc}"),
   campaigns: defineRoute("/campaigns"),

@@ -106,7 +106,7 @@ const describeMemory = (value: number): Measurement => ({
   aim: targetMegabytes,
 });
 
-/** Waits in real time for the receipts and the count. Throws if one is missing after five minutes. */
+/** Waits in real time for the confirming emails and the count. Throws if one is missing after five minutes. */
 const measureOutcome = async (host: SeasonHost, begun: number): Promise<Measurement[]> => {
   const seconds = () => (performance.now() - begun) / 1000;
   const waitForAll = async (what: string, count: () => Promise<number>) => {
@@ -116,7 +116,7 @@ const measureOutcome = async (host: SeasonHost, begun: number): Promise<Measurem
       await pause(1_000);
     }
   };
-  const receipts = await waitForAll("voters have a receipt", createReceiptCounter(host.url));
+  const receipts = await waitForAll("voters have their email", createReceiptCounter(host.url));
   const receiptSeconds = seconds();
   const counted = await waitForAll("ballots are counted", async () => {
     const entries = (await loadLargeVote(host))?.results[0]?.candidates.map(({ entries }) => entries.length);
@@ -124,9 +124,9 @@ const measureOutcome = async (host: SeasonHost, begun: number): Promise<Measurem
   });
   return [
     { figure: "ballots counted", isHeadline: true, value: counted, unit: "count" },
-    { figure: "voters with a receipt", value: receipts, unit: "count" },
+    { figure: "voters with their email", value: receipts, unit: "count" },
     {
-      figure: "first ballot to last receipt",
+      figure: "first ballot to last email",
       isHeadline: true,
       value: receiptSeconds,
       unit: "s",

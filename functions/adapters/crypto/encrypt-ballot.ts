@@ -65,9 +65,9 @@ function encryptEnvelope(publicKey: string, content: Buffer): string {
 
 const receiptAlphabet = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
-/** Derives a 16-character receipt (32-character alphabet) from the 256-bit token of the voting link. */
-export function deriveReceipt(sessionId: Id, round: number, token: string): string {
-  const bytes = createHmac("sha256", token).update(`receipt ${sessionId} ${round}`).digest();
+/** Derives a 16-character receipt (32-character alphabet) from the voting link's token and a random seed. */
+export function deriveReceipt(sessionId: Id, round: number, token: string, seed: string): string {
+  const bytes = createHmac("sha256", token).update(`receipt ${sessionId} ${round} ${seed}`).digest();
   return Array.from({ length: 16 }, (_, index) =>
     receiptAlphabet.charAt((bytes[index] ?? 0) % receiptAlphabet.length),
   ).join("");

@@ -3,7 +3,7 @@ import type { Mail, MailKind, MailRecord } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
 
-/** A new email is left to the function that stored it, which alone knows a ballot's receipt. */
+/** A new email is left to the function that stored it, which is about to send it. */
 const callerGraceSeconds = 15;
 
 /** Longer than one attempt can take, so that two never overlap. */
@@ -22,7 +22,7 @@ export function isClaimable(record: MailRecord, now: Instant, backsOff = false):
   return addSeconds(triedAt, Math.max(minRetrySeconds, backoffSeconds)) <= now;
 }
 
-/** Selects the emails that their callers left behind. Somebody waits for a link or a receipt, so those come first. */
+/** Selects the emails that their callers left behind. Links, and notices that a link has voted, come first. */
 export function selectLeftMails(
   oldestFirst: readonly MailRecord[],
   { now, liveSince, backsOff }: { readonly now: Instant; readonly liveSince: Instant; readonly backsOff: boolean },

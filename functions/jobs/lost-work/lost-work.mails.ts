@@ -43,7 +43,7 @@ const messages = {
   ballot: {
     subject: (title: string) => `Xin kiểm tra lại phiếu bầu: ${title}`,
     intro: (time: string) =>
-      `Hệ thống đã được khôi phục từ bản sao lưu lúc ${time}. Phiếu bỏ sau lúc đó có thể đã mất, kể cả khi đã có thư biên nhận hay thư báo kết quả.`,
+      `Hệ thống đã được khôi phục từ bản sao lưu lúc ${time}. Phiếu bỏ sau lúc đó có thể đã mất, kể cả khi đã có mã biên nhận hay thư báo kết quả.`,
     check: {
       own: () =>
         "Xin ông/bà mở phiếu bầu. Nếu trang báo đã bỏ phiếu thì hệ thống có phiếu của ông/bà. Nếu trang hiện lá phiếu, xin bỏ phiếu trước hạn. Nếu đã cử người bỏ phiếu thay sau lúc đó, xin kiểm tra cả việc cử này.",
@@ -52,7 +52,8 @@ const messages = {
       deputy: (member: string) =>
         `Xin ông/bà mở phiếu bầu thay ${member}. Nếu trang báo đã bỏ phiếu thì hệ thống có phiếu đó. Nếu trang hiện lá phiếu, xin bỏ phiếu trước hạn.`,
     },
-    receipt: "Mã biên nhận của phiếu đã mất không còn dùng được. Khi bỏ phiếu lại, xin giữ mã trong thư biên nhận mới.",
+    receipt:
+      "Mã biên nhận của phiếu đã mất không còn dùng được. Khi bỏ phiếu lại, xin chép lại mã mới hiện trên màn hình.",
     everyone: "Thư này gửi tới mọi thành viên, để thư không làm lộ ai đã bỏ phiếu.",
   },
   result: {

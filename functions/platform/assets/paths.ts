@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon, pictures and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.03cdba26889a.css",
+  stylesheet: "/assets/stylesheet.9ea8b9d4bc98.css",
   wordText: "/assets/word-text.220d795e6113.css",
   upload: "/assets/upload.daac35f53a07.js",
   compare: "/assets/compare.87722795690f.js",

@@ -83,7 +83,7 @@ export type BallotBoxStore = {
 
 /**
  * A write-once record of who voted in each round, used to detect a ballot that was deleted together with its voter
- * marker. It reveals no more than the receipt email does.
+ * marker. It reveals no more than the email that confirms a ballot.
  */
 export type ParticipationLog = {
   readonly add: (sessionId: Id, round: number, personId: string, at: Instant) => Promise<void>;
@@ -144,8 +144,8 @@ export type SeatingStore = {
 export type BallotEncryptor = {
   /** Encrypts a ballot, padded to a size that depends only on the number of candidates. */
   readonly encrypt: (ballot: Ballot, publicKey: string, candidates: number) => string;
-  /** Derives the receipt from the voting link's token, so the link holder can get the same receipt again. */
-  readonly deriveReceipt: (sessionId: Id, round: number, token: string) => string;
+  /** The seed is in no email and is stored nowhere, so the link alone does not give the receipt. */
+  readonly deriveReceipt: (sessionId: Id, round: number, token: string, seed: string) => string;
   /** Encrypts a written opinion's ballot, with the member's identity, to be held until closing. */
   readonly encryptPending: (agreed: AgreedBallot, publicKey: string) => string;
   /** Derives the id under which a receipt's ballot is stored. */

@@ -12,7 +12,7 @@ export const mailboxMessages = defineMessages({
   vi: {
     label: (name: string) => `${name} thôi dùng hộp thư này và để lại cho người kế nhiệm`,
     hint: (name: string) =>
-      `Có hiệu lực ngay, kể cả khi vai trò còn chờ người thứ hai đồng ý. Tài khoản của ${name} không đăng nhập và không nhận thư được nữa; những việc đã làm vẫn ghi tên người đó. Xin đổi mật khẩu của hộp thư, và xóa các thư biên nhận phiếu bầu cũ, vì mã trong đó cho biết người ấy đã chọn gì.`,
+      `Có hiệu lực ngay, kể cả khi vai trò còn chờ người thứ hai đồng ý. Tài khoản của ${name} không đăng nhập và không nhận thư được nữa; những việc đã làm vẫn ghi tên người đó. Xin đổi mật khẩu của hộp thư.`,
     unticked: (name: string) =>
       `Địa chỉ này trong danh bạ là của ${name}. Nếu người kế nhiệm dùng tiếp hộp thư, hãy đánh dấu ô xác nhận; nếu không, hãy xem lại tên và địa chỉ`,
     holdsRole: {
@@ -35,7 +35,7 @@ export const mailboxMessages = defineMessages({
   en: {
     label: (name: string) => `${name} stops using this mailbox and leaves it to the successor`,
     hint: (name: string) =>
-      `This takes effect at once, even if the role awaits a second person’s approval. The account of ${name} can no longer sign in or get emails; earlier work keeps that name. Please change the mailbox’s password, and delete its old ballot receipts, which show how that person voted.`,
+      `This takes effect at once, even if the role awaits a second person’s approval. The account of ${name} can no longer sign in or get emails; earlier work keeps that name. Please change the mailbox’s password.`,
     unticked: (name: string) =>
       `This address belongs to ${name} in the registry. If the successor keeps the mailbox, tick the box; if not, check the name and the address`,
     holdsRole: {

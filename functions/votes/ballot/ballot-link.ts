@@ -6,7 +6,7 @@ import type { NewLink } from "#schemas/auth/link.ts";
 import type { Mandate, ProxyCast } from "#schemas/ballots/ballot-box.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
@@ -63,7 +63,13 @@ export type LiveBallotLink = {
 /** A resolved ballot link: no longer valid, open for voting, or the reason it cannot be used to vote. */
 type BallotLinkResult =
   | { readonly outcome: "dead"; readonly why: DeadLinkReason }
-  | (LiveBallotLink & { readonly outcome: "open" | BallotStatus });
+  | (LiveBallotLink & { readonly outcome: "open" })
+  | (LiveBallotLink & { readonly outcome: BallotStatus });
+
+/** The round that a link was issued for, which is known of a dead link too. */
+export type LinkRound = { readonly sessionId: Id; readonly round: number };
+
+export type ResolvedBallotLink = BallotLinkResult & LinkRound & { readonly pageContext: PageContext };
 
 type BallotLinkDeps = LinkDeps & Pick<Deps, "ballotBoxes" | "seating" | "sessions">;
 
@@ -74,7 +80,7 @@ type BallotLinkDeps = LinkDeps & Pick<Deps, "ballotBoxes" | "seating" | "session
 export async function resolveBallotLink(
   deps: BallotLinkDeps,
   { token, pageContext }: { readonly token: string; readonly pageContext: PageContext },
-): Promise<BallotLinkResult & { readonly pageContext: PageContext }> {
+): Promise<ResolvedBallotLink> {
   const resolved = await resolveLink(deps, token, "ballot");
   const { subjectId, occasion: round } = resolved.link;
   const result = await loadBallotStatus(deps, resolved);
@@ -84,7 +90,12 @@ export async function resolveBallotLink(
     result.outcome === "dead"
       ? isRoundOver(await deps.sessions.find(subjectId), round, deps.clock.now())
       : !["open", "not-yet", "deputed"].includes(result.outcome);
-  return { ...result, pageContext: withBallotDraft(pageContext, resolved.link, isDraftObsolete) };
+  return {
+    ...result,
+    sessionId: subjectId,
+    round,
+    pageContext: withBallotDraft(pageContext, resolved.link, isDraftObsolete),
+  };
 }
 
 async function loadBallotStatus(deps: BallotLinkDeps, resolved: ResolvedLink): Promise<BallotLinkResult> {

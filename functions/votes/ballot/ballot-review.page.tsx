@@ -17,10 +17,12 @@ type Props = {
   readonly paper: BallotPaper;
   readonly form: FormState;
   readonly answers: readonly BallotAnswer[];
+  /** Gives a second press of the button the same receipt. */
+  readonly seed: string;
 };
 
 /** Renders the voter's choices for confirmation, with buttons to cast or edit the ballot. */
-export function BallotReviewPage({ session, paper, form, answers }: Props) {
+export function BallotReviewPage({ session, paper, form, answers, seed }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = ballotMessages[language];
@@ -44,7 +46,7 @@ export function BallotReviewPage({ session, paper, form, answers }: Props) {
           <input type="hidden" name={name} value={value} />
         ))}
         <HiddenAnswers answers={own} />
-        <p>{messages.whoCanLearn}</p>
+        <input type="hidden" name="seed" value={seed} />
         <div class="acts">
           <Button kind="agree" name="step" value="cast">
             {messages.cast}

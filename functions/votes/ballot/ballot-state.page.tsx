@@ -18,6 +18,7 @@ import { ChangedVoters } from "../seats/changed-voters/changed-voters.page.tsx";
 import { labelOpenRound } from "../session/view/open-round.rules.ts";
 import { ownBallotMessages } from "../session/view/own-ballot.messages.ts";
 import { ballotMessages } from "./ballot.messages.ts";
+import { NewReceiptNotice } from "./receipts/new-receipt.page.tsx";
 import { receiptMessages } from "./receipts/receipts.messages.ts";
 import { RequestLinks } from "./requests/requests.page.tsx";
 
@@ -36,11 +37,8 @@ export type BallotStatus =
   | "closed"
   | "not-yet";
 
-/**
- * Status of the receipt email on the ballot page: `new` right after casting, `sent`, `failed` or `held` after a resend,
- * and `offered` otherwise.
- */
-export const receiptMailStatuses = ["new", "sent", "failed", "held", "offered"] as const;
+/** What the link's holder has just sent in vain. */
+export type RefusedAct = "ballot" | "deputy" | "take-back";
 
 type Props = {
   readonly session: Session;
@@ -48,8 +46,9 @@ type Props = {
   readonly linkRound: number;
   /** The member's deputy, if any. */
   readonly mandate?: { readonly name: string; readonly position: string } | undefined;
-  /** Set if this link cast the ballot: the receipt email's status and recipient. */
-  readonly receipt?: { readonly mailStatus: (typeof receiptMailStatuses)[number]; readonly to: string } | undefined;
+  /** Set only on the page that follows the casting. */
+  readonly receipt?: string | undefined;
+  readonly refused?: RefusedAct | undefined;
   /** The member's other open votes. */
   readonly otherVotes?: readonly SessionSummary[];
   readonly isInvitationSent?: boolean;
@@ -69,20 +68,24 @@ const noticeKinds: Partial<Record<BallotStatus, NoticeKind>> = {
 export function BallotStatePage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
-  const { session, status, receipt, contact } = props;
+  const { session, status, receipt, refused, contact } = props;
   const messages = ballotMessages[language];
-  const { title, text } = describeStatus(props, language);
+  const { title } = describeStatus(props, language);
+  const refusal = refused && messages.refused[refused];
+  const receiptTitle = receipt === undefined ? undefined : receiptMessages[language].cast.title;
 
   return (
-    <Layout title={title}>
+    <Layout title={refusal ?? receiptTitle ?? title}>
+      {refusal !== undefined && (
+        <Notice kind="problem" title={refusal}>
+          <p>{title}.</p>
+        </Notice>
+      )}
       <PageHead title={session.title} caption={session.bodyName} />
-      <ReceiptMailNotice receipt={receipt} />
+      {receipt !== undefined && <NewReceiptNotice sessionId={session.id} receipt={receipt} />}
       {/* Voters have no account, so their ballot link shows the result. */}
       {session.state === "announced" && <ResultCard session={session} />}
-      <Notice kind={noticeKinds[status] ?? "warning"} title={title}>
-        <p>{text}</p>
-      </Notice>
-      <ReceiptOffer receipt={receipt} />
+      <StatusNotice {...props} />
       <OtherVotes {...props} />
       {status === "deputed" && (
         <p class="action">
@@ -102,7 +105,7 @@ export function BallotStatePage(props: Props) {
         <PendingResult {...props} />
       )}
       <ChangedVoters voterChanges={session.voterChanges} />
-      {status !== "closed" && <RequestLinks session={session} />}
+      {status !== "closed" && session.state !== "cancelled" && <RequestLinks session={session} />}
       {namesContact(status) && <DisputeContact contact={contact} />}
       <LinkList
         items={[
@@ -114,11 +117,28 @@ export function BallotStatePage(props: Props) {
   );
 }
 
+/** A new receipt has its own notice, which says that the ballot is in the box. */
+function StatusNotice(props: Props) {
+  const { language } = usePageContext();
+  const { status, receipt } = props;
+  const { title, text } = describeStatus(props, language);
+  const isVoid = isBallotVoid(props);
+  if (receipt !== undefined && !isVoid) return null;
+
+  return (
+    <Notice kind={isVoid ? "warning" : (noticeKinds[status] ?? "warning")} title={title}>
+      <p>{text}</p>
+      {status === "already-cast" && !isVoid && <p>{ballotMessages[language].receiptShownOnce}</p>}
+    </Notice>
+  );
+}
+
 function describeStatus(props: Props, language: Language): { title: string; text: string } {
-  const { session, status, mandate, receipt } = props;
+  const { session, status, mandate, linkRound } = props;
   const messages = ballotMessages[language];
-  const isJustCast = receipt?.mailStatus === "new";
-  if (isJustCast) return { title: messages.receiptTitle, text: messages.receiptLead };
+  if (session.state === "cancelled") return messages.cancelled;
+  // The session's closing time is that of its latest round.
+  if (status === "closed" && linkRound < session.round) return messages.earlierRound;
 
   const { title, tell } = messages.standings[status];
   if (hasBallotInFailedRound(props)) return { title, text: messages.failedRound };
@@ -134,40 +154,13 @@ function hasBallotInFailedRound({ session, status, linkRound }: Props): boolean 
   return session.state === "announced" && castStatuses.has(status) && hasRoundFailed(session, linkRound);
 }
 
-function ReceiptMailNotice({ receipt }: Pick<Props, "receipt">) {
-  const messages = ballotMessages[usePageContext().language];
-  const mailStatus = receipt?.mailStatus;
-
-  if (mailStatus === "sent") return <Notice kind="done" title={messages.receiptSent} />;
-  if (mailStatus === "failed") return <Notice kind="warning" title={messages.receiptFailed} />;
-  if (mailStatus === "held") return <Notice kind="warning" title={messages.receiptHeld} />;
-  return null;
-}
-
-/** Says where a new receipt went, or offers to email it again. */
-function ReceiptOffer({ receipt }: Pick<Props, "receipt">) {
-  const pageContext = usePageContext();
-  const messages = ballotMessages[pageContext.language];
-  if (!receipt || receipt.mailStatus === "sent") return null;
-  if (receipt.mailStatus === "new") return <p>{messages.mailed(receipt.to)}</p>;
-
-  return (
-    <form method="post" action={pagePathname(pageContext)}>
-      <CsrfField />
-      <p>{messages.receiptMailed}</p>
-      <div class="acts">
-        <Button kind="secondary" name="step" value="receipt">
-          {messages.mailReceipt}
-        </Button>
-      </div>
-    </form>
-  );
-}
+const isBallotVoid = (props: Props): boolean => props.session.state === "cancelled" || hasBallotInFailedRound(props);
 
 function PendingResult({ session, status, linkRound }: Props) {
   const { language } = usePageContext();
   const messages = ballotMessages[language];
   const hasVotedInThisRound = status === "already-cast" && linkRound === session.round;
+  if (session.state === "cancelled") return null;
 
   return (
     <p data-open-round={hasVotedInThisRound ? labelOpenRound(session) : undefined}>

@@ -3,7 +3,7 @@ import type { Language } from "#schemas/primitives.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 
-/** Messages for filling in, reviewing and casting a ballot, and for its receipt. */
+/** Messages for filling in, reviewing and casting a ballot. */
 export const ballotMessages = defineMessages({
   vi: {
     title: "Phiếu bầu",
@@ -43,8 +43,6 @@ export const ballotMessages = defineMessages({
     review: "Xem lại phiếu",
     reviewTitle: "Xem lại trước khi bỏ phiếu",
     reviewLead: "Sau khi bỏ, phiếu được niêm phong và không sửa được nữa. Xin kiểm tra lại từng ý kiến.",
-    whoCanLearn:
-      "Sau khi công bố kết quả, ai đọc được hộp thư của ông/bà cũng biết được ông/bà chọn gì, nhờ mã biên nhận gửi vào đó. Nếu hộp thư dùng chung, nên nhờ quản trị viên đổi sang địa chỉ riêng trước khi bỏ phiếu. Kết quả nhất trí cũng làm lộ lựa chọn.",
     cast: "Bỏ phiếu",
     edit: "Sửa lại",
     notOffered: "Phiếu này có điều mà mẫu phiếu không cho chọn, nên chưa có gì được ghi.",
@@ -55,17 +53,17 @@ export const ballotMessages = defineMessages({
       "reasons-long": (name: string) => `Tổng các lý do quá dài cho một lá phiếu; xin rút ngắn từ ${name}`,
       "too-many-flags": (name: string) => `Đã chọn đồng ý quá số cờ; xin đổi ý kiến về ${name} hoặc một đối tượng khác`,
     },
-    receiptTitle: "Đã nhận phiếu của ông/bà",
-    receiptLead: "Phiếu đã được niêm phong và bỏ vào hòm, tách khỏi tên ông/bà.",
-    mailed: (email: string) =>
-      `Mã biên nhận đã được gửi tới ${email}, không kèm lựa chọn. Xin giữ thư ấy: khi công bố kết quả, ông/bà dùng mã để tự kiểm tra phiếu của mình. Không đưa mã cho ai.`,
-    receiptMailed:
-      "Mã biên nhận ở trong thư “Đã nhận phiếu của ông/bà”, không hiện ở đây: ai có mã sẽ biết ông/bà đã chọn gì.",
-    mailReceipt: "Gửi lại mã vào hộp thư của tôi",
-    receiptSent: "Đã gửi mã biên nhận vào hộp thư của ông/bà",
-    receiptHeld:
-      "Đây là bản dữ liệu khôi phục, chưa được phép gửi thư. Xin báo người vận hành đưa bản này vào sử dụng chính thức.",
-    receiptFailed: "Chưa gửi được thư có mã biên nhận. Xin thử lại sau ít phút.",
+    refused: {
+      ballot: "Lá phiếu vừa gửi không được tính",
+      deputy: "Người thay vừa cử không được ghi nhận",
+      "take-back": "Việc rút lại người thay không được ghi nhận",
+    },
+    receiptShownOnce: "Mã biên nhận chỉ hiện một lần, ngay sau khi bỏ phiếu. Không có mã thì phiếu vẫn được tính.",
+    cancelled: {
+      title: "Phiên này đã hủy",
+      text: "Không lá phiếu nào của phiên được tính, và phiên không có kết quả.",
+    },
+    earlierRound: { title: "Vòng này đã đóng", text: "Đường dẫn này là của một vòng đã kiểm phiếu." },
     standings: {
       "already-cast": {
         title: "Ông/bà đã bỏ phiếu trong phiên này",
@@ -75,7 +73,7 @@ export const ballotMessages = defineMessages({
       written: {
         title: "Đường dẫn này không còn dùng được: ý kiến bằng văn bản của ông/bà đã được nhập",
         tell: () =>
-          "Bộ phận tổ chức phiên đã nhập ý kiến bằng văn bản của ông/bà, kèm bản quét; phiếu đó đã được niêm phong và có hiệu lực. Việc mở trang này không làm thay đổi gì. Mã biên nhận ở trong thư đã gửi cho ông/bà.",
+          "Bộ phận tổ chức phiên đã nhập ý kiến bằng văn bản của ông/bà, kèm bản quét; phiếu đó đã được niêm phong và có hiệu lực. Việc mở trang này không làm thay đổi gì.",
       },
       compared: {
         title: "Ý kiến bằng văn bản của ông/bà đã vào hòm",
@@ -110,8 +108,8 @@ export const ballotMessages = defineMessages({
       "Vòng bỏ phiếu này không quyết định được gì, và lá phiếu không được chuyển sang phiên sau. Nếu ông/bà được mời dự phiên mới, xin bỏ phiếu lại.",
     hasOpinion: "Có một ý kiến bằng văn bản được nhập cho ông/bà",
     opinionNext: "Ý kiến đó chỉ được tính nếu ông/bà không tự bỏ phiếu. Lá phiếu ông/bà bỏ ở đây luôn được ưu tiên.",
-    checkOpinion: "Xem điều đã nhập, và xác nhận nếu đúng",
-    seeOpinion: "Xem ý kiến đã nhập và mã biên nhận",
+    checkOpinion: "Xem ai đã nhập",
+    seeOpinion: "Xem ai đã đọc tờ ý kiến",
     seeDeputy: "Xem người thay, hoặc tự bỏ phiếu trở lại",
     whenWrong: "Nếu điều này không đúng, xin báo ngay trước khi phiên đóng.",
     nameDeputy: "Tôi không dự được: cử người thay",
@@ -161,8 +159,6 @@ export const ballotMessages = defineMessages({
     review: "Review the ballot",
     reviewTitle: "Review before casting",
     reviewLead: "Once cast, the ballot is sealed and cannot be changed. Please check every answer.",
-    whoCanLearn:
-      "After the result, anyone who reads your mailbox can see what you chose, with the receipt that is sent there. If you share the mailbox, ask an administrator to enter a private address before you vote. A unanimous result also shows your choice.",
     cast: "Cast the ballot",
     edit: "Change",
     notOffered: "This ballot contains a value that the form does not offer, so nothing was recorded.",
@@ -175,16 +171,14 @@ export const ballotMessages = defineMessages({
       "too-many-flags": (name: string) =>
         `You agreed to more nominees than there are flags. Change your answer for ${name} or another nominee`,
     },
-    receiptTitle: "Your ballot was received",
-    receiptLead: "It is sealed and in the ballot box, apart from your name.",
-    mailed: (email) =>
-      `The receipt was emailed to ${email}, without your choices. Please keep that email: once the result is announced, you can use the receipt to check your ballot. Do not share it with anyone.`,
-    receiptMailed:
-      "The receipt is in the email “Đã nhận phiếu của ông/bà”. It is not shown here, because anyone who has it can see what you chose.",
-    mailReceipt: "Email me the receipt again",
-    receiptSent: "The receipt is on its way to your inbox",
-    receiptHeld: "This is a restored copy that may not send email yet. Ask the operator to declare it live.",
-    receiptFailed: "The receipt email could not be sent. Please try again in a few minutes.",
+    refused: {
+      ballot: "The ballot that you just sent does not count",
+      deputy: "Your deputy was not named",
+      "take-back": "Your deputy was not withdrawn",
+    },
+    receiptShownOnce: "The receipt is shown only once, right after voting. The ballot counts without it.",
+    cancelled: { title: "This session was cancelled", text: "None of its ballots count, and it has no result." },
+    earlierRound: { title: "This round is closed", text: "This link belongs to a round that has been counted." },
     standings: {
       "already-cast": {
         title: "You have voted in this session",
@@ -194,7 +188,7 @@ export const ballotMessages = defineMessages({
       written: {
         title: "This link can no longer be used: your written opinion was entered",
         tell: () =>
-          "The session organiser entered your written opinion with its scan. It is sealed and counts. Opening this link changed nothing. Your receipt is in the email we sent you.",
+          "The session organiser entered your written opinion with its scan. It is sealed and counts. Opening this link changed nothing.",
       },
       compared: {
         title: "Your written opinion is in the ballot box",
@@ -229,8 +223,8 @@ export const ballotMessages = defineMessages({
       "This round of voting decided nothing, and the ballot does not carry over. If you are invited to a new session, please vote again.",
     hasOpinion: "A written opinion was entered for you",
     opinionNext: "It counts only if you do not vote yourself. A ballot that you cast here always takes priority.",
-    checkOpinion: "See what was entered, and confirm it if it is right",
-    seeOpinion: "See the opinion that was entered, and its receipt",
+    checkOpinion: "See who entered it",
+    seeOpinion: "See who read your written opinion",
     seeDeputy: "See your deputy, or vote yourself instead",
     whenWrong: "If this is wrong, report it immediately, before the session closes.",
     nameDeputy: "I cannot take part: name a deputy",

@@ -9,10 +9,7 @@ import { loadOwnBallot, ownBallotDependencies } from "./own-ballot.ts";
 
 const dependencies = [...ownBallotDependencies, providers.issueLink, providers.webSessions];
 
-/**
- * Takes a signed-in member to their ballot through a new link. The receipt derives from the link's token, which is
- * stored nowhere. The emailed links stay valid.
- */
+/** Takes a signed-in member to their ballot through a new link. The emailed links stay valid. */
 export async function openOwnBallot(
   deps: DepsFrom<typeof dependencies>,
   { viewer, params }: Pick<SignedInRequest<{ id: string }>, "params" | "viewer">,

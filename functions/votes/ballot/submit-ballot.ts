@@ -8,19 +8,13 @@ import type { Id } from "#schemas/primitives.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
 
-/** The receipt of a cast ballot, or why it was not cast. */
-type SubmitBallotResult =
-  | { readonly outcome: "cast"; readonly receipt: string; readonly mailed: boolean }
-  | Exclude<CastOutcome, { readonly outcome: "cast" }>;
-
-/** The answers to cast, and a builder for the receipt email. */
 type SubmitBallotInput = {
   readonly answers: readonly BallotAnswer[];
   readonly receipt: string;
   /** Set if the ballot is cast on the member's behalf. */
   readonly how?: ProxyCast | undefined;
-  /** Called without the receipt for the copy queued for retry, because receipts are never stored. */
-  readonly mail: (receipt: string | undefined) => Mail;
+  /** Tells the voter that her link has voted. */
+  readonly mail: Mail;
 };
 
 type SubmitBallotDeps = Pick<
@@ -28,26 +22,25 @@ type SubmitBallotDeps = Pick<
   "ballotBoxes" | "ballotEncryptor" | "participationLog" | "clock" | "executions" | "mailer" | "sessions" | "signBallot"
 >;
 
-/** Encrypts and signs a voter's answers, casts the ballot and emails the receipt without the choices. */
+/** Encrypts and signs a voter's answers, casts the ballot and tells her by email. */
 export async function submitBallot(
   deps: SubmitBallotDeps,
   session: Session,
   { personId }: Pick<Voter, "personId">,
-  { answers, receipt, how, mail: buildReceiptMail }: SubmitBallotInput,
-): Promise<SubmitBallotResult> {
+  { answers, receipt, how, mail }: SubmitBallotInput,
+): Promise<CastOutcome> {
   const encrypted = encryptAnswers(deps, session, answers, receipt);
   const ballot = await deps.signBallot(encrypted);
 
-  const mailWithoutReceipt = buildReceiptMail(undefined);
-  const result = await deps.ballotBoxes.cast(ballot, personId, deps.clock.now(), how, [mailWithoutReceipt]);
+  const result = await deps.ballotBoxes.cast(ballot, personId, deps.clock.now(), how, [mail]);
   if (result.outcome !== "cast") return result;
 
-  const [mailed] = await Promise.all([
-    deps.mailer.sendQueued(buildReceiptMail(receipt)),
+  await Promise.all([
+    deps.mailer.sendQueued(mail),
     logParticipation(deps, session, personId),
     resumeIfAllVoted(deps, session.id, session.round),
   ]);
-  return { outcome: "cast", receipt, mailed };
+  return result;
 }
 
 /** Encrypts a voter's answers with the current round's public key. */

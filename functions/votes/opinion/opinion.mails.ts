@@ -24,7 +24,7 @@ const messages = {
         `${name} và ${other} đã đọc tờ ý kiến ghi là của ông/bà, và đọc giống nhau.`,
       counts: "Khi phiên đóng, ý kiến này vào hòm thành lá phiếu của ông/bà, trừ khi ông/bà tự bỏ phiếu trước đó.",
     },
-    act: "Ông/bà mở phiếu bầu bằng đường dẫn trong thư này để xem điều đã nhập, xác nhận, hoặc bỏ phiếu khác đi. Đường dẫn này chỉ dành riêng cho ông/bà.",
+    act: "Muốn tự bỏ phiếu thay cho ý kiến này, ông/bà mở phiếu bầu bằng đường dẫn trong thư này. Đường dẫn này chỉ dành riêng cho ông/bà.",
     button: "Mở phiếu bầu",
     voted: (contact: string) =>
       `Vị trí của ông/bà đã có phiếu, hoặc không bỏ phiếu trong vòng này; ý kiến vừa nhập không thay đổi điều đó. Nếu ông/bà không gửi tờ ý kiến nào, xin báo cho ${contact}; nếu có gửi, ông/bà không cần làm gì thêm.`,

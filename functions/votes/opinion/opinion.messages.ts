@@ -20,7 +20,7 @@ export const opinionMessages = defineMessages({
         "Xin đọc bản quét và nhập lại từng ý kiến. Ông/bà không được xem bản đã nhập trước: chỉ khi hai người đọc giống nhau thì ý kiến mới được tính. Nếu chữ ký hay tờ giấy có gì lạ, xin hỏi thành viên trước khi gửi. Xin không nói lại với ai.",
     },
     scanAccess: (people: string) =>
-      `Trong lúc chờ hai người đọc giống nhau, những người sau mở được bản quét: ${people}. Khi hai người đã đọc giống nhau hoặc phiên đã đóng, chỉ còn hai người đọc và thành viên mở được; ai đọc được hộp thư của thành viên cũng mở được.`,
+      `Trong lúc chờ hai người đọc giống nhau, những người sau mở được bản quét: ${people}. Khi hai người đã đọc giống nhau hoặc phiên đã đóng, chỉ còn hai người đọc mở được.`,
     possibleReaders: {
       council: "Ban Tổ chức cán bộ, quản trị viên và mọi thành viên Hội đồng",
       cluster: "thành viên bình xét của đơn vị cụm trưởng, Ban Tổ chức cán bộ và quản trị viên",
@@ -67,7 +67,7 @@ export const opinionMessages = defineMessages({
       yourselfNext: "Cần một người khác đọc lại bản quét. Thao tác vừa rồi không được ghi nhận.",
       late: "Phiên sắp đóng, nên không nhập ý kiến được nữa",
       lateNext: (hours: number) =>
-        `Thành viên phải có ít nhất ${hours} giờ để xem ý kiến được nhập cho mình và tự bỏ phiếu nếu không đúng. Xin gia hạn phiên rồi nhập, hoặc nhắc thành viên tự bỏ phiếu. Thao tác vừa rồi không được ghi nhận; bản quét đã gửi vẫn được lưu.`,
+        `Thành viên phải có ít nhất ${hours} giờ để biết có ý kiến được nhập cho mình và tự bỏ phiếu nếu muốn. Xin gia hạn phiên rồi nhập, hoặc nhắc thành viên tự bỏ phiếu. Thao tác vừa rồi không được ghi nhận; bản quét đã gửi vẫn được lưu.`,
       closed: "Phiên đã đóng",
       closedNext:
         "Phiên không còn nhận phiếu. Thao tác vừa rồi không được ghi nhận. Trang phiên cho biết bao nhiêu ý kiến được tính.",
@@ -81,19 +81,14 @@ export const opinionMessages = defineMessages({
     notOfferedNext: "Các ý kiến hợp lệ còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     scanMissing: "Bản quét không còn là bản đã xem; xin xem lại bản quét rồi gửi lại",
     own: {
-      recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì có liên quan.",
       title: "Ý kiến bằng văn bản được nhập cho ông/bà",
-      lead: "Xin so với điều ông/bà đã ghi trên giấy.",
+      lead: "Để giữ kín, trang này không hiện nội dung ý kiến hay bản quét.",
       enteredBy: "Người nhập",
       comparedBy: "Người đọc lại, đọc giống như vậy",
       nobody: "Chưa có; ý kiến chưa được tính",
-      scan: "Bản quét",
-      receipt: "Mã biên nhận",
-      receiptUse: "Dùng mã này để tự kiểm tra rằng ý kiến của mình được đếm đúng. Không đưa mã cho ai.",
-      choice: "Nếu đúng, ông/bà xác nhận để bỏ phiếu này ngay. Phiếu được niêm phong và không sửa được nữa.",
-      checked: "Tôi đã so với giấy và xác nhận là đúng",
-      confirm: "Đúng, bỏ phiếu này",
-      otherwise: "Không đúng, hoặc muốn chọn khác: tự bỏ phiếu",
+      replace:
+        "Nếu ông/bà không gửi tờ ý kiến nào, hoặc muốn chắc chắn về lựa chọn của mình, xin tự bỏ phiếu. Lá phiếu đó thay cho ý kiến này.",
+      vote: "Tự bỏ phiếu",
       back: "Về phiếu bầu",
     },
     summary: {
@@ -123,7 +118,7 @@ export const opinionMessages = defineMessages({
         "Please read the scan and enter every answer again. You are not shown the first entry, because the opinion counts only if two people enter the same answers. If the signature or the document looks suspicious, ask the member before you submit. Please keep the opinion confidential.",
     },
     scanAccess: (people: string) =>
-      `Until two readings match, these people can open the scan: ${people}. Once they match or the session closes, only the two readers and the member can, as can anyone who reads the member’s mailbox.`,
+      `Until two readings match, these people can open the scan: ${people}. Once they match or the session closes, only the two readers can.`,
     possibleReaders: {
       council: "the appraisal desk, the administrators and every council member",
       cluster: "the voters of the cluster’s leader, the appraisal desk and the administrators",
@@ -171,7 +166,7 @@ export const opinionMessages = defineMessages({
       yourselfNext: "Someone else must check the scan. Nothing was recorded.",
       late: "The session closes soon, so no more opinions can be entered",
       lateNext: (hours: number) =>
-        `A member needs at least ${withCount(hours, "hour")} to see what was entered and to vote if it is wrong. Please extend the session first, or ask the member to vote. Nothing was recorded, but the scan has been kept.`,
+        `A member needs at least ${withCount(hours, "hour")} to learn that an opinion was entered, and to vote instead. Please extend the session first, or ask the member to vote. Nothing was recorded, but the scan has been kept.`,
       closed: "The session is closed",
       closedNext: "Voting has ended, so nothing was recorded. The session page shows how many opinions were counted.",
     },
@@ -185,20 +180,14 @@ export const opinionMessages = defineMessages({
     notOfferedNext: "Your valid answers are shown below. Please check them and submit again.",
     scanMissing: "The scan has changed since you opened this page. Please look at it and submit again",
     own: {
-      recused: "You do not vote on this nominee, because you are connected with it.",
       title: "The written opinion that was entered for you",
-      lead: "Please compare it with what you wrote.",
+      lead: "To keep it secret, this page shows neither its answers nor its scan.",
       enteredBy: "Entered by",
       comparedBy: "Checked and confirmed by",
       nobody: "No one yet, so the opinion does not count",
-      scan: "Scan",
-      receipt: "Receipt",
-      receiptUse:
-        "You can use the receipt to check that your opinion was counted correctly. Do not share it with anyone.",
-      choice: "If it is correct, you can confirm it and cast this ballot now. It is then sealed and cannot be changed.",
-      checked: "I have compared this with my written opinion and confirm it",
-      confirm: "It is correct: cast this ballot",
-      otherwise: "It is wrong, or I want to vote differently: go to the ballot",
+      replace:
+        "If you sent no written opinion, or want to be sure of your answers, vote yourself. Your ballot replaces the opinion.",
+      vote: "Vote myself",
       back: "Back to the ballot",
     },
     summary: {

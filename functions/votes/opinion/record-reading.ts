@@ -171,22 +171,22 @@ async function encryptReadings(
   { readings, paper: scanBytes }: { readonly readings: Readings; readonly paper: Uint8Array },
 ): Promise<Pick<WrittenOpinion, "compared" | "entered" | "ready">> {
   const { entered, compared } = readings;
-  const encrypt = ({ by, at, answers }: Reading, receipt?: string) => {
-    const reading = { answers: [...answers], ...(receipt !== undefined && { receipt }) };
+  const encrypt = ({ by, at, answers }: Reading) => {
     const { length } = session.candidates;
-    return { by, at, sealed: deps.opinionEncryptor.encrypt(reading, scanBytes, length) };
+    return { by, at, sealed: deps.opinionEncryptor.encrypt({ answers: [...answers] }, scanBytes, length) };
   };
   if (!compared) return { entered: encrypt(entered) };
 
   const doReadingsDiffer = compareReadings(entered.answers, compared.answers, withdrawnIds(session)).length > 0;
   if (doReadingsDiffer) return { entered: encrypt(entered), compared: encrypt(compared) };
 
+  // Nobody is given this receipt: the member has her signed paper.
   const receipt = deps.random.receipt();
   const ballot = await deps.signBallot(encryptAnswers(deps, session, entered.answers, receipt));
   const agreed = { personId, enteredBy: entered.by, comparedBy: compared.by, ballot };
   const publicKey = session.keys.find(({ round }) => round === session.round)?.publicKey ?? "";
   return {
-    entered: encrypt(entered, receipt),
+    entered: encrypt(entered),
     compared: { by: compared.by, at: compared.at, sealed: "" },
     ready: deps.ballotEncryptor.encryptPending(agreed, publicKey),
   };

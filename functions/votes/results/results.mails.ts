@@ -29,10 +29,10 @@ const messages = {
   next: "Biên bản có thể tải về từ trang kết quả để ký.",
   voterIntro: "Phiên bỏ phiếu mà ông/bà được mời tham gia đã đóng và đã kiểm phiếu.",
   check:
-    "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
+    "Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận đã chép lại khi bỏ phiếu để tự kiểm tra rằng phiếu của mình được đếm đúng. Không cần đăng nhập.",
   voterButton: "Xem kết quả",
   signIn:
-    "Xin đăng nhập bằng địa chỉ thư này để xem. Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận trong thư “Đã nhận phiếu của ông/bà” để tự kiểm tra rằng phiếu của mình được đếm đúng.",
+    "Xin đăng nhập bằng địa chỉ thư này để xem. Nếu đã bỏ phiếu, ông/bà có thể dùng mã biên nhận đã chép lại khi bỏ phiếu để tự kiểm tra rằng phiếu của mình được đếm đúng.",
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
   linkValidity: (day: string) =>
     `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}, không cần đăng nhập.`,

@@ -34,7 +34,7 @@ const messages = {
     recused: (names: string) =>
       `Ông/bà không bỏ phiếu cho: ${names}, vì có liên quan đến ông/bà hoặc đến thành viên đã cử ông/bà.`,
     secret:
-      "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong. Biên bản ghi ai thay ai, không ghi ông/bà chọn gì. Sau khi công bố kết quả, ai đọc được hộp thư này cũng biết được lựa chọn, nhờ mã biên nhận.",
+      "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong. Biên bản ghi ai thay ai, không ghi ông/bà chọn gì.",
     absenceNote:
       "Nếu ông/bà không bỏ phiếu trước hạn, thành viên đó được ghi là vắng mặt. Nếu đây là nhầm lẫn, ông/bà không cần làm gì; xin báo cho người đã cử ông/bà.",
   },

@@ -29,7 +29,7 @@ const messages = {
     "Ông/bà nhận vai trò này khi phiên đã mở. Nếu thư trước về phiên này có đường dẫn bỏ phiếu, xin dùng đường dẫn đó. Trả lời thư này không được tính là bỏ phiếu.",
   see: "Xem phiên",
   secret:
-    "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong, và không ai xem được kết quả trước khi đóng phiên. Sau khi công bố kết quả, ai đọc được hộp thư này cũng biết được ông/bà chọn gì, nhờ mã biên nhận.",
+    "Đường dẫn này chỉ dành riêng cho ông/bà; không cần tài khoản. Phiếu được niêm phong, và không ai xem được kết quả trước khi đóng phiên.",
   absenceNote: (effect: string) => `Nếu không bỏ phiếu trước hạn, ông/bà được ghi là vắng mặt; ${effect}.`,
   deputedAbsenceNote: (effect: string) =>
     `Nếu cả thành viên và người thay đều không bỏ phiếu trước hạn, thành viên được ghi là vắng mặt; ${effect}.`,

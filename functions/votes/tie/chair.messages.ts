@@ -20,7 +20,7 @@ export const chairMessages = defineMessages({
     },
     choose: (places: number) => (places === 1 ? "Chọn một đối tượng" : `Chọn đúng ${places} đối tượng`),
     chooseAmong: (places: number, names: string) => `Chọn ${places} trong số: ${names}.`,
-    chooseHint: "Lý do được thông báo cho đối tượng không được chọn.",
+    chooseHint: "Đối tượng không được chọn đọc được lý do trong hồ sơ của mình.",
     hold: {
       title: (names: string) => `Đang tạm dừng xét: ${names}`,
       consequence:
@@ -63,7 +63,7 @@ export const chairMessages = defineMessages({
     },
     choose: (places: number) => `Choose exactly ${withCount(places, "nominee")}`,
     chooseAmong: (places: number, names: string) => `Choose ${places} of: ${names}.`,
-    chooseHint: "Nominees who are not chosen are told your reason.",
+    chooseHint: "Nominees who are not chosen can read your reason in their dossiers.",
     hold: {
       title: (names) => `On hold: ${names}`,
       consequence:

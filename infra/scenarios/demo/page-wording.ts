@@ -10,10 +10,6 @@ export function saysNominationIsNotWaiting({ text }: BrowserPage): boolean {
   return text.includes("vừa nộp lại và chưa chuyển tới");
 }
 
-export function saysAlreadyVoted({ title }: BrowserPage): boolean {
-  return title.includes("đã bỏ phiếu");
-}
-
 export function saysReviewIsAnswered({ text }: BrowserPage): boolean {
   return text.includes("Đã ghi ý kiến");
 }

@@ -121,9 +121,9 @@ export async function playTayNguyen({ baseUrl, scene }: ScenarioContext): Promis
   await scene("2022-10-12T14:00", "four alliances vote", async () => {
     for (const voter of early) await castByMail(baseUrl, voter, clusterTitle, opinion);
   });
-  await scene("2022-10-16T16:20", "the fifth votes in the last hour", () =>
-    castByMail(baseUrl, last, clusterTitle, opinion),
-  );
+  await scene("2022-10-16T16:20", "the fifth votes in the last hour", async () => {
+    await castByMail(baseUrl, last, clusterTitle, opinion);
+  });
 
   const cooperative = chosen.find(({ kind }) => kind === "cooperative");
   const objected = demoNominationId(season, award, cooperative?.name ?? "");

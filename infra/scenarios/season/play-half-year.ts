@@ -56,7 +56,7 @@ export async function playHalfYear(
   const vote = (members: readonly string[], sessions: number) =>
     forEachConcurrently(concurrency, members, async (member) => {
       for (const link of await waitForEmailedLinks(baseUrl, member, "ballot", sessions))
-        if (await castByLink(baseUrl, link, () => "agree")) ballots += 1;
+        if ((await castByLink(baseUrl, link, () => "agree")) !== undefined) ballots += 1;
     });
 
   // Run the steps in phases, so that few functions are active and loaded at a time.

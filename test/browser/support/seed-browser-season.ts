@@ -107,7 +107,8 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
     time: "17:00",
     note: "",
   });
-  for (const member of demoUsers.council) await castByMail(url, member, council, () => "agree");
+  const receipts = [];
+  for (const member of demoUsers.council) receipts.push(await castByMail(url, member, council, () => "agree"));
   for (const { of, award, nominee } of extraNominations) {
     const facts = readDemoNominees().find(({ id }) => id === nominee);
     if (!facts) throw new Error(`no facts about ${nominee}`);
@@ -139,7 +140,7 @@ export const seedBrowserSeason = async (season: SeasonHost): Promise<BrowserSeas
     url,
     store: uploadUrlOf(season),
     sessions: { open, announced },
-    receipt: await receiptMailedTo(url, demoUsers.council[0] ?? ""),
+    receipt: receipts[0] ?? "",
     decision: "/verify/1/2022",
     campaign: await openCampaign(url),
     earlierAward: await enterEarlierAward(url),
@@ -285,11 +286,6 @@ const draftForCooperative = async (url: string): Promise<string> => {
   const page = await reviewer.open(`/nominations/${id}`);
   await reviewer.send(page, ({ action }) => action.endsWith("/confirm"));
   return id;
-};
-
-const receiptMailedTo = async (url: string, address: string): Promise<string> => {
-  const texts = (await fetchEmailsTo(url, address)).map(({ text }) => text);
-  return texts.flatMap((text) => /\b[0-9A-Z]{16}\b/.exec(text) ?? [])[0] ?? "";
 };
 
 async function openProvinceSeason(url: string): Promise<void> {

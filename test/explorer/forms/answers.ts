@@ -70,7 +70,8 @@ export function listAnswers(control: Control, filling: Filling): string[] {
         return [...(isKnown ? [known] : []), inventAddress(chooser, name)];
       },
     ],
-    [/^(code|receipt)$/, () => [latestCode(world, name === "receipt")]],
+    [/^code$/, () => [latestCode(world)]],
+    [/^receipt$/, () => [world.receipts.at(-1) ?? ""]],
     [/^phone$/, () => [`024${number(10_000_000, 99_999_999)}`]],
     [/^registrationNumber$/, () => [number(1_000_000_000, 9_999_999_999)]],
     [/^date$/, () => (isOn(/^\/sessions/) ? [day(4), day(8), day(20)] : [day(0), day(-1)])],
@@ -109,8 +110,8 @@ const commendationLines = (filling: Filling) =>
     .map(({ name }, index) => (index === 2 ? `${inventName(filling.chooser)}; ${name}; Giám đốc` : `${name}; Làm tốt`))
     .join("\n");
 
-function latestCode({ emails }: World, isReceipt: boolean): string {
-  const pattern = isReceipt ? /\b[A-Z2-9]{4}(\W?[A-Z2-9]{4}){3}\b/ : /\b\d{4}-\d{4}\b(?!-)/;
+function latestCode({ emails }: World): string {
+  const pattern = /\b\d{4}-\d{4}\b(?!-)/;
   const email = emails.findLast(({ text }) => pattern.test(text));
   return pattern.exec(email?.text ?? "")?.[0] ?? "";
 }

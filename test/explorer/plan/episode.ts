@@ -27,7 +27,7 @@ const chooseManner = (chooser: Chooser): Intent => ({
   }),
 });
 
-/** A ballot stays on the home page after it is cast. Only the receipt tells. */
+/** A ballot stays on the home page after it is cast. Only the email that confirms it tells. */
 function hasVoted({ records }: World, personId: string): boolean {
   const receipts = records.all("mail").filter((mail) => mail.kind === "ballot-receipt" && mail.personId === personId);
   const own = records

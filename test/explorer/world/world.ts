@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Host, type HostOptions, startHost } from "#infra/local/host/host.ts";
 import { demoStartMs } from "#infra/scenarios/demo/start-demo.ts";
+import { findReceipt } from "#infra/scenarios/demo/steps/vote.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { createChooser } from "../chooser.ts";
@@ -125,6 +126,7 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
   const coverage = createCoverage();
   const failures: Failure[] = [];
   const story: string[] = [];
+  const receipts: string[] = [];
   const fail = (invariant: Invariant, key: string, detail: string) => {
     failures.push({ invariant, key, detail: withoutTokens(detail) });
   };
@@ -139,6 +141,8 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
       coverage.countAnswer(route, reply);
       if (reply.status >= 500) fail("no server error", route, `${method} ${url} answered ${reply.status}`);
       const isPage = reply.headers["content-type"]?.includes("html") ?? false;
+      const receipt = isPage ? findReceipt({ html: reply.body.toString() }) : undefined;
+      if (receipt !== undefined) receipts.push(receipt);
       const flaw = isPage ? findFlaw(reply.body.toString()) : undefined;
       if (flaw !== undefined) fail("texts are whole", route, `${url} shows “${flaw}”`);
       return reply;
@@ -156,6 +160,8 @@ export async function startWorld({ seed, indexLagMs, traits }: Setting) {
     records,
     cutOffs,
     coverage,
+    /** The receipts that voters have seen on their screens, oldest first. */
+    receipts,
     browsers: createBrowsers(host, finishScans),
     finishScans,
     /** Restarts the host with the other seal mode, and returns that mode. */

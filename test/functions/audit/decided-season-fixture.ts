@@ -29,7 +29,7 @@ import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.ru
 import { manifest } from "#functions/manifest.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
 import { writeAuditCheckpoint } from "#functions/platform/audit-checkpoint.ts";
-import { buildBallotReceiptMail } from "#functions/votes/ballot/ballot.mails.ts";
+import { buildBallotCastMail } from "#functions/votes/ballot/ballot.mails.ts";
 import { submitBallot } from "#functions/votes/ballot/submit-ballot.ts";
 import { announceResult } from "#functions/votes/results/announce-result.handler.ts";
 import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
@@ -195,7 +195,7 @@ export const startDecidedSeason = async () => {
     });
     const voter = saved.electorate[index]!;
     const receipt = deps.random.receipt();
-    const mail = () => buildBallotReceiptMail(open, voter, receipt, deps.publicUrl);
+    const mail = buildBallotCastMail(open, voter);
     await submitBallot(deps, open, voter, { answers, receipt, mail });
   }
   now = "2022-10-16T10:00:00.000Z";

@@ -17,7 +17,6 @@ import { agreeTo, voteFixture } from "./vote-fixture.ts";
 const sessionId = anId("s", 1);
 const pageContext = { language: "vi", path: "/", csrfToken: "nonce", mock: true } as const;
 const reason = "Thiếu xác nhận thuế quý ba";
-const receiptPattern = /\b[0-9A-Z]{16}\b/u;
 let deps: Awaited<ReturnType<typeof voteFixture>>;
 
 beforeEach(async () => {
@@ -173,8 +172,7 @@ describe("secret ballots", () => {
 
   it("show a receipt's own answers and no others", async () => {
     const session = await vote(threeBallots);
-    const mail = deps.mails.find(({ to, text }) => to.personId === "an-kon-tum" && receiptPattern.test(text));
-    const [receipt = ""] = receiptPattern.exec(mail?.text ?? "") ?? [];
+    const receipt = await deps.readReceipt("an-kon-tum");
     const { body } = await checkReceipt(deps, {
       pageContext,
       method: "POST",

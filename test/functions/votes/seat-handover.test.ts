@@ -126,7 +126,7 @@ describe("handovers, in order", { shuffle: false }, () => {
       const result = await submitBallot(deps, listed, listed.electorate[0]!, {
         answers,
         receipt: "2".repeat(16),
-        mail: () => deps.mails[0]!,
+        mail: deps.mails[0]!,
       });
       expect(result).toEqual({ outcome: "seat-passed" });
     });

@@ -1,4 +1,5 @@
 import { draftDecisions } from "#functions/decisions/draft/draft-decisions.handler.ts";
+import type { Reply } from "#functions/platform/reply.ts";
 import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { announceResult } from "#functions/votes/results/announce-result.handler.ts";
 import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
@@ -9,6 +10,7 @@ import type { SessionBody } from "#functions/votes/session/session-body.rules.ts
 import { loadWaitingListWithHistory } from "#functions/votes/session/session-nominations.ts";
 import { askChair } from "#functions/votes/tie/ask-chair.handler.ts";
 import { escalateChair } from "#functions/votes/tie/escalate-chair.handler.ts";
+import { findReceipt } from "#infra/scenarios/demo/steps/vote.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
@@ -38,14 +40,32 @@ export const voteFixture = async (season: Partial<Season> = {}, through?: Databa
 
   const ballotRoute = castBallot.bind(undefined, deps);
 
+  /** Opens the ballot page to which a reply redirects, with the reply's cookies. */
+  const followRedirect = ({ headers, cookies = [] }: Reply) => {
+    const { pathname, searchParams } = new URL(headers?.["location"] ?? "", deps.publicUrl);
+    return ballotRoute({
+      ...aBallotRequest(pathname.split("/")[2] ?? ""),
+      query: searchParams,
+      cookies: Object.fromEntries(cookies.map(({ name, value }) => [name, value])),
+    });
+  };
+
+  const castReplies = new Map<string, Reply>();
   const firstNumbers = new Map<string, number>();
   return Object.assign(deps, {
     ballotToken,
     /** Returns the token of the latest link emailed to the chair. */
     chairToken: () => deps.mailedTokens("chair").at(-1) ?? "",
     ballotRoute,
-    cast: (personId: string, answers: Record<string, string>) =>
-      ballotRoute(aBallotRequest(ballotToken(personId), { step: "cast", ...answers })),
+    cast: async (personId: string, answers: Record<string, string>) => {
+      const reply = await ballotRoute(aBallotRequest(ballotToken(personId), { step: "cast", ...answers }));
+      if (reply.status === 303) castReplies.set(personId, reply);
+      return reply;
+    },
+    followRedirect,
+    /** Reads the receipt from the page to which a person's latest ballot led. */
+    readReceipt: async (personId: string) =>
+      findReceipt({ html: String((await followRedirect(castReplies.get(personId)!)).body) }) ?? "",
     loadSession: async (number: number) => (await deps.sessions.find(anId("s", number)))!,
     /** Opens a session with all nominations that await the cluster or the council. */
     open: async (number: number, form: Partial<SessionForm> = {}, body: "cluster" | "council" = "cluster") => {

@@ -56,7 +56,7 @@ describe("the HTTP API", () => {
 
   it.each([
     ["ANY /ballot/{link}", "ANY /ballot/{path+}", true],
-    ["GET /ballot/{link}/opinion/scan", "POST /ballot/{path+}", true],
+    ["GET /ballot/{link}/opinion", "POST /ballot/{path+}", true],
     ["GET /a/{id}", "GET /a/{id+}", true],
     ["GET /a/{id}/b/{file}", "GET /a/{id}/b/{name}/c", true],
     ["$default", "$default", true],

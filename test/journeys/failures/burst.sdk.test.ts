@@ -39,7 +39,7 @@ it("counts every ballot of a burst once the refused voters have sent their kept 
   expect(await receiptsOf(host)).toHaveLength(voters);
 });
 
-it("sends the receipts that the previous host left behind within two minutes", async () => {
+it("sends the confirmations that the previous host left behind within two minutes", async () => {
   await using folder = await createTempFolder();
   let isMailDown = false;
   let mailUrl = "";

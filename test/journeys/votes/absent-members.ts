@@ -1,8 +1,7 @@
-import { deriveBallotId } from "#functions/adapters/crypto/encrypt-ballot.ts";
 import { type Form, signedInBrowser, pollUntil, createBrowser } from "#infra/scenarios/demo/browser.ts";
 import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
-import { pickAnswers, toBallotFields, type KnownBallot, type ChoicePicker } from "./ballots.ts";
+import { pickAnswers, toBallotFields, type ChoicePicker } from "./ballots.ts";
 
 type SessionRef = { readonly id: string; readonly title: string };
 
@@ -26,7 +25,7 @@ type Member = { readonly id: string; readonly email: string };
 
 /**
  * Enters an absent member's written opinion: the desk uploads the scan and types the choices, then
- * a second member types them too. Returns the choices.
+ * a second member types them too.
  */
 export const enterWrittenOpinion = async (
   home: string,
@@ -34,7 +33,7 @@ export const enterWrittenOpinion = async (
   member: Member,
   { id }: SessionRef,
   choose: ChoicePicker,
-): Promise<KnownBallot["choices"]> => {
+): Promise<void> => {
   const path = `/sessions/${id}/opinions/${member.id}`;
   const clerk = await signedInBrowser(home, desk);
   const upload = (await clerk.open(path)).forms.find(({ multipart }) => multipart);
@@ -46,7 +45,6 @@ export const enterWrittenOpinion = async (
   await pollUntil("the check of the scan", async () =>
     (await clerk.open(path)).forms.some(({ fields }) => fields.has("scan")) ? true : undefined,
   );
-  let choices: KnownBallot["choices"] = {};
   for (const reader of [desk, other]) {
     const who = await signedInBrowser(home, reader);
     const page = await who.open(path);
@@ -54,23 +52,5 @@ export const enterWrittenOpinion = async (
     const isTargetForm = ({ fields }: Form) => fields.has("scan");
     const read = await who.send(page, isTargetForm, { step: "record", ...toBallotFields(answers) });
     if (read.status !== 200) throw new Error(`not read: ${read.text}`);
-    choices = Object.fromEntries(answers.map((one) => [one.id, one.choice]));
   }
-  return choices;
-};
-
-/**
- * Returns the ballot that a written opinion became at closing, with the receipt shown on the
- * member's link.
- */
-export const loadOpinionBallot = async (
-  home: string,
-  { email }: Member,
-  { id, title }: SessionRef,
-  choices: KnownBallot["choices"],
-): Promise<KnownBallot> => {
-  const link = await waitForEmailedLink(home, email, "ballot", title);
-  const { text } = await createBrowser(home).open(`${link}/opinion`);
-  const [receipt = ""] = /\b[0-9A-Z]{16}\b/.exec(text) ?? [];
-  return { voter: email, receipt, id: deriveBallotId(id, 1, receipt), choices };
 };

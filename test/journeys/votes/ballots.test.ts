@@ -5,11 +5,10 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { openSession } from "#infra/scenarios/demo/steps/vote.ts";
+import { findReceipt, openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { createSubmittedNomination, type TestNomination } from "../support/create-nomination.ts";
 import { findEmailedLinks, postForm, rawRequest, waitForReviewUrl, type FormFields } from "../support/http-helpers.ts";
 import { startSeasonHost, type SeasonHost } from "../support/season-host.ts";
-import { findEmailedReceipts } from "./ballots.ts";
 
 const title = "Hội đồng bỏ phiếu, cả nước";
 const extra = Array.from({ length: 19 }, (_, at) => `uyvien${at + 1}@lmhtxvn.example`);
@@ -61,8 +60,14 @@ const choices = (first: string, second: string) => ({
 });
 const castAs = (voter: string, fields: FormFields = { step: "cast", ...choices("agree", "disagree") }) =>
   postForm(links.get(voter) ?? "", fields);
-const noteReceipt = async (voter: string) =>
-  receipts.set(voter, (await findEmailedReceipts(season.url, voter, title))[0] ?? "");
+const noteReceipt = async (voter: string, { headers }: { readonly headers: Headers }) => {
+  const cookie = headers
+    .getSetCookie()
+    .map((one) => one.split(";")[0])
+    .join("; ");
+  const { text } = await rawRequest(season.url + (headers.get("location") ?? ""), { headers: { cookie } });
+  receipts.set(voter, findReceipt({ html: text }) ?? "");
+};
 const boxItems = () => season.items("ballots");
 const sessionItems = async () => (await season.items("work")).filter(({ PK }) => PK === `SESSION#${session}`);
 const ballots = async () => (await boxItems()).filter((item) => "envelope" in item);
@@ -107,7 +112,7 @@ describe("a vote of thirty, in order", { shuffle: false }, () => {
       expect(statuses.filter((status) => status === 303)).toHaveLength(1);
       // Contention may cause a 503, but only one request is accepted.
       expect(statuses.filter((status) => status !== 303 && status !== 409 && status !== 503)).toEqual([]);
-      await noteReceipt(voter);
+      await noteReceipt(voter, sent[statuses.indexOf(303)]!);
       expect([(await ballots()).length, (await markers()).length]).toEqual([1, 1]);
       expect((await castAs(voter)).status).toBe(409);
     });
@@ -125,7 +130,7 @@ describe("a vote of thirty, in order", { shuffle: false }, () => {
         ),
       );
       expect(sent.map(({ status }) => status)).toEqual(rest.map(() => 303));
-      for (const voter of rest) await noteReceipt(voter);
+      for (const [at, voter] of rest.entries()) await noteReceipt(voter, sent[at]!);
       expect(new Set(receipts.values()).size).toBe(29);
       expect([(await ballots()).length, (await markers()).length]).toEqual([29, 29]);
     });

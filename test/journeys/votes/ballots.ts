@@ -1,6 +1,7 @@
 import { deriveBallotId, deriveEntryCode } from "#functions/adapters/crypto/encrypt-ballot.ts";
 import { createBrowser, type Form, type BrowserPage, type SimulatedBrowser } from "#infra/scenarios/demo/browser.ts";
-import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
+import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
+import { findReceipt } from "#infra/scenarios/demo/steps/vote.ts";
 import type { VoteChoice } from "#schemas/votes/ballot-answer.ts";
 
 /** Picks a voter's choice for a nominee, given the nominee's name. */
@@ -31,7 +32,7 @@ export const toBallotFields = (answers: ReturnType<typeof pickAnswers>): Record<
     ]),
   );
 
-/** Fills in, reviews and casts the ballot on a page. Returns the choices by nomination id. */
+/** Fills in, reviews and casts the ballot on a page. Returns the receipt, and the choices by nomination id. */
 const castOnPage = async (who: SimulatedBrowser, page: BrowserPage, choose: ChoicePicker) => {
   const answers = pickAnswers(page, choose);
   const isBallotForm = ({ action, method, multipart }: Form) => action === page.url && method === "POST" && !multipart;
@@ -39,10 +40,13 @@ const castOnPage = async (who: SimulatedBrowser, page: BrowserPage, choose: Choi
   if (review.status !== 200) throw new Error(`not reviewed: ${review.text}`);
   const done = await who.send(review, isBallotForm, { step: "cast" });
   if (done.status !== 200) throw new Error(`not cast: ${done.text}`);
-  return Object.fromEntries(answers.map(({ id, choice }) => [id, choice]));
+  return {
+    receipt: findReceipt(done) ?? "",
+    choices: Object.fromEntries(answers.map(({ id, choice }) => [id, choice])),
+  };
 };
 
-/** Votes through the emailed link and reads the receipt from the confirmation email. */
+/** Votes through the emailed link and reads the receipt from the screen. */
 export const voteByMail = async (
   home: string,
   address: string,
@@ -50,19 +54,11 @@ export const voteByMail = async (
   choose: ChoicePicker,
 ): Promise<KnownBallot> => {
   const { id, title, round = 1 } = about;
-  const before = await findEmailedReceipts(home, address, title);
   const voter = createBrowser(home);
   const link = await waitForEmailedLink(home, address, "ballot", title);
-  const choices = await castOnPage(voter, await voter.open(link), choose);
-  const [receipt = ""] = (await findEmailedReceipts(home, address, title)).filter((one) => !before.includes(one));
+  const { receipt, choices } = await castOnPage(voter, await voter.open(link), choose);
   return { voter: address, receipt, id: deriveBallotId(id, round, receipt), choices };
 };
-
-/** Returns the receipts emailed to an address for a session, newest first. */
-export const findEmailedReceipts = async (home: string, address: string, title: string) =>
-  (await fetchEmailsTo(home, address))
-    .filter(({ text }) => text.replaceAll(/\s+/g, " ").includes(title))
-    .flatMap(({ text }) => /\b[0-9A-Z]{16}\b/.exec(text)?.[0] ?? []);
 
 /**
  * Returns every string that could identify a ballot: its id, its receipt in each format and its

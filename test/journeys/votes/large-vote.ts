@@ -11,7 +11,7 @@ import { operatorClientConfig, type SeasonHost } from "../support/season-host.ts
 
 export const sessionId = anId("s", 1);
 
-/** The subject of a receipt starts with this. */
+/** The subject of the email that confirms a ballot starts with this. */
 export const receiptSubject = "Đã nhận phiếu";
 
 /** A voter's emailed link, and the completed form that casts the ballot. */

@@ -10,7 +10,7 @@ import type { VoteChoice } from "#schemas/votes/ballot-answer.ts";
 import { officerOf } from "#test/browser/support/cooperatives.ts";
 import { createSubmittedNomination } from "../support/create-nomination.ts";
 import type { SeasonHost } from "../support/season-host.ts";
-import { nameDeputy, loadOpinionBallot, enterWrittenOpinion } from "./absent-members.ts";
+import { nameDeputy, enterWrittenOpinion } from "./absent-members.ts";
 import { voteByMail, type ChoicePicker } from "./ballots.ts";
 import type { PlayedSession } from "./play-cluster.ts";
 
@@ -132,18 +132,16 @@ export const playCouncil = async (season: SeasonHost) => {
   await askUnit(url, voted);
   const after = await nameDeputy(url, councilMember(14).email, voted, deputy);
   const readers = { desk: demoUsers.desk, other: councilMember(1).email };
-  const twelfth = await enterWrittenOpinion(url, readers, councilMember(12), voted, firstPicker!);
+  await enterWrittenOpinion(url, readers, councilMember(12), voted, firstPicker!);
   await createScenarioContext(url).scene("2022-10-21T14:00", "eleven vote by link", async () => {
     for (const [at, number] of linkVoters.entries()) {
       voted.ballots.push(await voteByMail(url, councilMember(number).email, voted, rest[at]!));
     }
   });
   voted.ballots.push(await voteByMail(url, deputy.email, voted, choicePickers[12]!));
-  const thirteenth = await enterWrittenOpinion(url, readers, councilMember(13), voted, choicePickers[13]!);
+  await enterWrittenOpinion(url, readers, councilMember(13), voted, choicePickers[13]!);
   await answerCouncil(season);
   await createScenarioContext(url).scene("2022-10-24T17:05", "the time is over", () => season.settled());
-  voted.ballots.push(await loadOpinionBallot(url, councilMember(12), voted, twelfth));
-  voted.ballots.push(await loadOpinionBallot(url, councilMember(13), voted, thirteenth));
   return { ...voted, afterNaming: after };
 };
 

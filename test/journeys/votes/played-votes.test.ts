@@ -180,7 +180,7 @@ it("sends each email once", async () => {
   expect(await season.mailbox?.list()).toHaveLength(left.length);
 });
 
-it("shows the right choices for all 48 receipts, and every recount matches", async () => {
+it("shows the right choices for all 46 receipts, and every recount matches", async () => {
   const choiceLabels = { agree: "Đồng ý", disagree: "Không đồng ý", abstain: "Không có ý kiến" };
   const labels = { ...choiceLabels, return: "Trả lại hồ sơ" };
   for (const { id, ballots } of all()) {
@@ -192,7 +192,7 @@ it("shows the right choices for all 48 receipts, and every recount matches", asy
     }
     expect(await season.invoke("VerifyRecord", { asked: id })).toMatchObject({ outcome: "fits" });
   }
-  expect(all().flatMap(({ ballots }) => ballots)).toHaveLength(48);
+  expect(all().flatMap(({ ballots }) => ballots)).toHaveLength(46);
 });
 
 describe("ballot secrecy across tables, objects, execution histories, logs and emails", () => {
@@ -219,13 +219,9 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
     expect(records.length).toBeGreaterThan(1000);
   });
 
-  it("links no voter to a ballot, receipt, code or choice, except in the voter's own email", async () => {
+  it("links no voter to a ballot, receipt, code or choice", async () => {
     const chosen = { who: "a choice", marks: ['"choice":"', '\\"choice\\":', "choice-n-"] };
-    const owners = new Map(all().flatMap((one) => one.ballots.map((b) => [b.receipt, b.voter])));
-    const joins = findVoterBallotLinks(records, await voters(), [...ballots(), chosen]);
-    const own = joins.filter(({ where, voter, ballot }) => where === "mail" && owners.get(ballot) === voter);
-    expect(own.length).toBeGreaterThan(0);
-    expect(joins.filter((join) => !own.includes(join))).toEqual([]);
+    expect(findVoterBallotLinks(records, await voters(), [...ballots(), chosen])).toEqual([]);
   });
 
   it("holds a member's request with that member only where it does so with every member", async () => {
@@ -252,7 +248,7 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
     );
   });
 
-  it("stores ballots in casting order nowhere but in the voters' mailboxes", () => {
+  it("stores ballots in casting order nowhere", () => {
     for (const voted of [council, early]) {
       const known = voted.ballots.map((ballot) => ({
         who: ballot.receipt,
@@ -261,11 +257,10 @@ describe("ballot secrecy across tables, objects, execution histories, logs and e
       const order = known.map(({ who }) => who);
       const orders = ballotOrderByLocation(records, known);
       orders.forEach((found, where) => {
-        if (where === "mail") return;
         expect([where, found]).not.toEqual([where, order]);
         expect([where, found]).not.toEqual([where, order.toReversed()]);
       });
-      expect([...orders.keys()].sort()).toEqual(["mail", "table ballots", "table work"]);
+      expect([...orders.keys()].sort()).toEqual(["table ballots", "table work"]);
     }
   });
 });

@@ -40,12 +40,8 @@ it("the scripted client repeats a GET after a 503, but not after a 500 or for ev
 
 it("the scripted voter accepts only “already voted” for a ballot that it sent again", async () => {
   const form = '<form method="post"><button value="review"></button></form>';
-  const castAndMeet = async (title: string) =>
-    castByLink(
-      await serveInTurn([200, form], [200, form], [503, ""], [409, `<title>${title}</title>`]),
-      "/ballot/link",
-      () => "agree",
-    );
-  expect(await castAndMeet("Ông/bà đã bỏ phiếu trong phiên này")).toBe(true);
-  await expect(castAndMeet("Phiên đã đóng")).rejects.toThrow("Casting the ballot");
+  const castAndMeet = async (status: number, html: string) =>
+    castByLink(await serveInTurn([200, form], [200, form], [503, ""], [status, html]), "/ballot/link", () => "agree");
+  expect(await castAndMeet(200, '<strong class="receipt">ABCD EFGH JKLM 2345</strong>')).toBe("ABCDEFGHJKLM2345");
+  await expect(castAndMeet(409, "<title>Phiên đã đóng</title>")).rejects.toThrow("Casting the ballot");
 });

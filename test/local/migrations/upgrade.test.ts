@@ -439,8 +439,8 @@ describe.each(samples)(
       const onePerVoter = [...new Map(unused.map((path) => [links[path]?.to, path])).values()];
       expect(onePerVoter).toHaveLength(openBallots);
       const chooseVote = (nominee: string) => (opposed.includes(nominee) ? "disagree" : "agree");
-      for (const link of onePerVoter) expect(await castByLink(host.url, link, chooseVote)).toBe(true);
-      for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBe(false);
+      for (const link of onePerVoter) expect(await castByLink(host.url, link, chooseVote)).toBeDefined();
+      for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBeUndefined();
       const liveSigningLinks = linksOf(upgraded, "sign").filter((path) => links[path]?.status === 200);
       for (const link of liveSigningLinks) await signByLink(host.url, link);
 

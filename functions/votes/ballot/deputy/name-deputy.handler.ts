@@ -13,7 +13,7 @@ import type { Session, Voter } from "#schemas/votes/session.ts";
 import { absenceRuleFor } from "../../seats/seats.rules.ts";
 import { loadMandates } from "../../seats/seats.ts";
 import { resolveBallotLink } from "../ballot-link.ts";
-import { BallotStatePage, type BallotStatus } from "../ballot-state.page.tsx";
+import { BallotStatePage, type BallotStatus, type RefusedAct } from "../ballot-state.page.tsx";
 import { deputyMessages } from "./deputy.messages.ts";
 import { DeputyPage, DeputyReviewPage, NamedDeputyPage } from "./deputy.page.tsx";
 import { deputyForm, type DeputyFormError, takeBackForm } from "./deputy.rules.ts";
@@ -62,17 +62,29 @@ const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request
 
 async function showBallotStatus(
   deps: Pick<Deps, "clock" | "registry">,
-  { request: { pageContext }, session, linkRound, mandate }: DeputyContext,
+  context: DeputyContext,
   ballotStatus: BallotStatus,
   status: number,
 ): Promise<Reply> {
+  const { request, session, linkRound, mandate } = context;
+  const { pageContext } = request;
   const contact = await loadDeskContact(deps);
   const ballotContext = {
     ...pageContext,
     path: pagePathname(pageContext).replace(/\/deputy$/, ""),
   };
-  const props = { session, status: ballotStatus, linkRound, mandate, contact };
+  const props = { session, status: ballotStatus, linkRound, mandate, contact, refused: findRefusedAct(context) };
   return htmlReply(ballotContext, BallotStatePage, props, status);
+}
+
+/** A form that only repeats what was done in time has not failed. */
+function findRefusedAct({ request: { method, form, pageContext }, mandate }: DeputyContext): RefusedAct | undefined {
+  if (method !== "POST") return undefined;
+  const isTakingBack = form.has("mandate");
+  if (isTakingBack) return mandate ? "take-back" : undefined;
+
+  const { values } = deputyForm(pageContext.language).parse(form);
+  return mandate && values?.email === mandate.email ? undefined : "deputy";
 }
 
 async function takeBack(deps: Parameters<typeof nameDeputy>[0], context: DeputyContext): Promise<Reply> {

@@ -3,17 +3,25 @@ import { withCount } from "#schemas/values/plural.ts";
 
 export const receiptMessages = defineMessages({
   vi: {
+    cast: {
+      title: "Đã nhận phiếu của ông/bà",
+      lead: "Phiếu đã được niêm phong và bỏ vào hòm, tách khỏi tên ông/bà.",
+      keep: "Xin chép lại ngay: mã chỉ hiện một lần và không gửi qua thư.",
+      use: "Khi đã công bố kết quả, mã này cho biết ông/bà đã chọn gì, nên xin không đưa cho ai. Mất mã thì phiếu vẫn được tính.",
+      session: "Mã phiên",
+    },
     title: "Kiểm tra biên nhận phiếu bầu",
     lead: "Nhập mã biên nhận để biết lá phiếu của ông/bà có ở trong hòm và đã được đếm đúng. Không cần đăng nhập.",
     session: "Phiên",
     sessionCode: "Mã phiên, hoặc đường dẫn của phiên",
-    sessionHint: "Mã bắt đầu bằng s-, ghi trong thư biên nhận. Dán cả đường dẫn cũng được.",
+    sessionHint: "Mã bắt đầu bằng s-, hiện cùng mã biên nhận khi bỏ phiếu. Dán cả đường dẫn cũng được.",
     receipt: "Mã biên nhận",
     receiptHint: "16 chữ và số, ví dụ ABCD EFGH JKLM 2345. Viết thường, có dấu cách hay gạch nối đều được.",
     act: "Kiểm tra lá phiếu",
     privacyNote:
       "Mã không được lưu lại và không vào nhật ký. Ai có mã sẽ biết lựa chọn của ông/bà, nên xin chỉ nhập mã ở nơi riêng tư.",
-    sessionWrong: "Mã phiên chưa đọc được. Hãy dán đường dẫn trong thư biên nhận, hoặc nhập mã như s-1a2b3c4d5e6f7g8h",
+    sessionWrong:
+      "Mã phiên chưa đọc được. Hãy dán đường dẫn trong thư báo kết quả, hoặc nhập mã như s-1a2b3c4d5e6f7g8h",
     receiptWrong:
       "Mã biên nhận phải có đủ 16 chữ và số, ví dụ ABCD EFGH JKLM 2345; mã không dùng chữ I, chữ O, số 0 và số 1",
     unknownTitle: "Không có lá phiếu nào mang mã này trong phiên này",
@@ -24,14 +32,14 @@ export const receiptMessages = defineMessages({
       bloc: "Liên minh HTX tỉnh",
     },
     unknownNext: (contact: string) =>
-      `Xin so lại với thư biên nhận. Nếu mã đúng mà vẫn không thấy, xin báo ${contact}.`,
+      `Xin so lại với mã ông/bà đã chép. Nếu mã đúng mà vẫn không thấy, xin báo ${contact}.`,
     waitingTitle: "Lá phiếu của ông/bà đang ở trong hòm",
     waiting: "Phiếu còn niêm phong. Trước khi đóng phiên, không ai biết phiếu ghi gì.",
     waitingNext: (closes: string) =>
       `Phiên đóng khi mọi thành viên đã bỏ phiếu, chậm nhất ${closes}. Khi đã công bố kết quả, xin mở lại trang này và nhập lại mã để xem phiếu được đếm thế nào.`,
     cancelledTitle: "Phiên này đã hủy",
     cancelled: "Lá phiếu của ông/bà đã vào hòm, nhưng không được tính vào kết quả nào.",
-    cancelledNext: "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời và mã biên nhận mới.",
+    cancelledNext: "Ông/bà không cần làm gì. Nếu bình xét lại, ông/bà sẽ nhận thư mời mới.",
     missingTitle: "Lá phiếu có trong hòm nhưng không có trong kết quả đã công bố",
     missing: "Đây là sự cố cần được kiểm tra. Phiếu gốc còn được giữ, nên có thể kiểm phiếu lại.",
     missingNext: (contact: string) => `Xin giữ mã biên nhận và báo ngay ${contact}.`,
@@ -58,18 +66,25 @@ export const receiptMessages = defineMessages({
     again: "Kiểm tra một mã khác",
   },
   en: {
+    cast: {
+      title: "Your ballot was received",
+      lead: "It is sealed and in the ballot box, apart from your name.",
+      keep: "Write it down now: it is shown only once, and is not emailed.",
+      use: "After the result it shows what you chose, so give it to nobody. Your ballot counts even if you lose it.",
+      session: "Session code",
+    },
     title: "Check a ballot receipt",
     lead: "Enter your receipt to check that your ballot is in the box and was counted as you cast it. You do not need to sign in.",
     session: "Session",
     sessionCode: "Session code or web address",
-    sessionHint: "The code starts with s- and is in the receipt email. You can also paste the whole web address.",
+    sessionHint: "The code starts with s- and was shown with your receipt. You can also paste the whole web address.",
     receipt: "Receipt",
     receiptHint: "16 letters and digits, for example ABCD EFGH JKLM 2345. Case, spaces and dashes do not matter.",
     act: "Check the ballot",
     privacyNote:
       "The receipt is not stored or logged. Anyone who has it can see your choices, so enter it where no one can see your screen.",
     sessionWrong:
-      "The session was not recognised. Paste the address from the receipt email, or enter a code like s-1a2b3c4d5e6f7g8h",
+      "The session was not recognised. Paste the address from the email about the result, or enter a code like s-1a2b3c4d5e6f7g8h",
     receiptWrong:
       "A receipt has 16 letters and digits, for example ABCD EFGH JKLM 2345. It never contains the letters I or O, or the digits 0 or 1",
     unknownTitle: "No ballot in this session has this receipt",
@@ -79,15 +94,15 @@ export const receiptMessages = defineMessages({
       national: "the appraisal desk of the Vietnam Cooperative Alliance",
       bloc: "the provincial alliance",
     },
-    unknownNext: (contact) => `Please compare it with the email. If it is correct, contact ${contact}.`,
+    unknownNext: (contact) =>
+      `Please compare it with the code that you wrote down. If it is correct, contact ${contact}.`,
     waitingTitle: "Your ballot is in the box",
     waiting: "It is still sealed. No one can read it before the session closes.",
     waitingNext: (closes: string) =>
       `The session closes when everyone has voted, or at ${closes} at the latest. After the announcement, come back with your receipt to see how your ballot was counted.`,
     cancelledTitle: "This session was cancelled",
     cancelled: "Your ballot is in the box but does not count towards any result.",
-    cancelledNext:
-      "You do not need to do anything. If there is another vote, you will get a new invitation and a new receipt.",
+    cancelledNext: "You do not need to do anything. If there is another vote, you will get a new invitation.",
     missingTitle: "The ballot is in the box but not in the published result",
     missing: "This should never happen. The ballot is still stored, so it can be recounted.",
     missingNext: (contact) => `Please keep the receipt and contact ${contact} immediately.`,

@@ -83,6 +83,9 @@ export const parseReceipt = (input: string): string | undefined =>
       .toUpperCase(),
   ).data;
 
+/** Groups a receipt's characters in fours, to be copied by hand. */
+export const formatReceipt = (receipt: string): string => receipt.replaceAll(/(.{4})(?=.)/gu, "$1 ");
+
 /** Extracts a session id from user input: the id itself, or any URL that contains it. */
 export function parseSessionId(input: string): Id | undefined {
   const [code] = /(?<![a-z0-9-])s-[0-9a-z]{16}(?![a-z0-9])/.exec(input.toLowerCase()) ?? [];

@@ -108,6 +108,7 @@ function SessionHead(props: Props) {
   const hasEnded = hasVotingEnded(props);
   const isOpen = isAwaitingBallots(props);
   const management = isOpen ? props.management : undefined;
+  const closing = `${isOpen ? show.closesBy : show.closes} ${formatDateTime(session.closesAt, language)}`;
 
   return (
     <PageHead
@@ -119,7 +120,7 @@ function SessionHead(props: Props) {
           text={hasEnded ? show.ended : labelSessionState(session, displayState, language)}
         />
       }
-      lead={`${isOpen ? show.closesBy : show.closes} ${formatDateTime(session.closesAt, language)}`}
+      lead={session.state === "cancelled" ? undefined : closing}
       actions={listSessionActions({ ...props, management, hasBallots: hasBallots(props) })}
     />
   );

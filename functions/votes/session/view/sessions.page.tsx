@@ -120,7 +120,7 @@ function SessionTable({ seasons, now, boxes, earlierUrl }: Props) {
       ),
       state: <StateTag shape={sessionStateShapes[state]} text={labelSessionState(session, state, language)} />,
       opens: formatShortDate(toLocalDate(session.opensAt)),
-      closes: formatDateTime(session.closesAt, language),
+      closes: session.state !== "cancelled" && formatDateTime(session.closesAt, language),
       turnout: box && state !== "called" && <span class="date">{messages.show.turnoutOf(box.cast, box.members)}</span>,
     };
   };

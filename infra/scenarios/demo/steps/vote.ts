@@ -1,6 +1,6 @@
 import { signedInBrowser, stableId, pollUntil, createBrowser } from "../browser.ts";
 import { waitForEmailedLink } from "../mailbox.ts";
-import { saysAlreadyVoted, saysNominationIsNotWaiting } from "../page-wording.ts";
+import { saysNominationIsNotWaiting } from "../page-wording.ts";
 
 export type SessionPlan = {
   /** By default it derives from the season, body and title. */
@@ -71,14 +71,14 @@ export async function closeSession(baseUrl: string, opener: string, id: string):
 /** Returns a voter's choice for a nominee name. */
 export type ChooseVote = (nominee: string) => "agree" | "disagree" | "abstain" | { readonly returnReason: string };
 
-/** Votes through the emailed ballot link: chooses for each nominee, reviews and casts. */
+/** Votes through the emailed ballot link: chooses for each nominee, reviews and casts. Returns the receipt. */
 export async function castByMail(
   baseUrl: string,
   address: string,
   title: string,
   chooseVote: ChooseVote,
-): Promise<void> {
-  await castByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "ballot", title), chooseVote);
+): Promise<string | undefined> {
+  return castByLink(baseUrl, await waitForEmailedLink(baseUrl, address, "ballot", title), chooseVote);
 }
 
 /** Agrees to each group, and answers on the exceptions and on the nominees outside the groups. */
@@ -95,29 +95,31 @@ function fillBallot(html: string, chooseVote: ChooseVote): Record<string, string
   return choices;
 }
 
-/** Casts the ballot at a link. Returns false if it was already cast. */
-export const castByLink = (baseUrl: string, link: string, chooseVote: ChooseVote): Promise<boolean> =>
+/** Casts the ballot at a link. Returns its receipt, or undefined if the link cannot vote. */
+export const castByLink = (baseUrl: string, link: string, chooseVote: ChooseVote): Promise<string | undefined> =>
   castFilledBallot(baseUrl, link, (html) => fillBallot(html, chooseVote));
 
 export async function castFilledBallot(
   baseUrl: string,
   link: string,
   fill: (html: string) => Record<string, string>,
-): Promise<boolean> {
+): Promise<string | undefined> {
   const voter = createBrowser(baseUrl);
   const ballot = await voter.open(link);
   const form = ballot.forms.find(({ action }) => action === baseUrl + link);
-  // The page of a cast ballot also has a form, which resends the receipt.
-  if (!form || !ballot.html.includes('value="review"')) return false;
+  // The page of a cast ballot also has a form, which resends another invitation.
+  if (!form || !ballot.html.includes('value="review"')) return undefined;
   const choices = { step: "review", ...fill(ballot.html) };
   const review = await voter.send(ballot, (candidate) => candidate === form, choices);
   if (review.status !== 200) throw new Error(`Submitting the choices on “${ballot.title}” failed: ${review.text}`);
   const cast = await voter.send(review, ({ action }) => action === baseUrl + link, {
     step: "cast",
   });
-  // The ballot was open a moment ago, so an attempt that ended in a 503 has stored it.
-  const wasSentAgain = cast.status === 409 && saysAlreadyVoted(cast);
-  if (cast.status !== 200 && !wasSentAgain)
-    throw new Error(`Casting the ballot “${ballot.title}” failed: ${cast.text}`);
-  return true;
+  const receipt = findReceipt(cast);
+  if (receipt === undefined) throw new Error(`Casting the ballot “${ballot.title}” failed: ${cast.text}`);
+  return receipt;
 }
+
+/** Reads the receipt from the page that follows the casting, which is the only place that shows it. */
+export const findReceipt = ({ html }: { readonly html: string }): string | undefined =>
+  /class="receipt">([^<]+)</u.exec(html)?.[1]?.replaceAll(" ", "");

@@ -3,10 +3,8 @@
 import { afterEach, expect, it } from "vitest";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { followUpOnCorrection, saveCorrection } from "#functions/registry/people/correct-record.ts";
-import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { nameDeputy } from "#functions/votes/ballot/deputy/give-mandate.ts";
 import { inviteVoters } from "#functions/votes/session/open/invite-voters.handler.ts";
-import { aBallotRequest } from "#test/support/a-request.ts";
 import { aBloc, blocFixture, type BlocFixture, range } from "#test/support/bloc-fixture.ts";
 
 let deps: BlocFixture;
@@ -42,12 +40,6 @@ it("sends a former address the notice of the change and nothing else", async () 
   await deps.sessions.save({ ...session, extensions: [extension] });
   await inviteVoters(deps, { sessionId: session.id, round: 1, taskToken: "again" });
   for (const unit of range(2, 5)) await deps.cast(unit, [1], () => true);
-  const token = deps.mailedTokens("ballot", "can-bo-2").at(-1)!;
-  const { body } = await castBallot(deps, {
-    ...aBallotRequest(token),
-    query: new URLSearchParams("receipt=new"),
-  });
-  expect(body).toContain("moi@mau.example");
   await deps.count();
   await deps.announce();
 

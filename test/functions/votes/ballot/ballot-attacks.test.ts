@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { castBallot } from "#functions/votes/ballot/cast-ballot.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { findReceipt } from "#infra/scenarios/demo/steps/vote.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
 import { aBallotRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
@@ -108,50 +108,19 @@ describe("attacks on one vote, in order", { shuffle: false }, () => {
       );
     });
 
-    it("resends the receipt by email, never shows it on the page and never stores it", async () => {
-      const token = deps.ballotToken("an-lam-dong");
+    it("stores the receipt nowhere, and queues the email if it cannot be sent", async () => {
       const failingMailer = { ...deps.mailer, sendQueued: () => Promise.resolve(false) };
-      const cast = await castBallot({ ...deps, mailer: failingMailer }, aBallotRequest(token, fields()));
-      const ballotPath = `/ballot/${token}`;
-      expect(cast).toMatchObject({
-        status: 303,
-        headers: { location: `${ballotPath}?receipt=failed` },
-      });
-      const receipt = deps.ballotEncryptor.deriveReceipt(sessionId, 1, token);
-      const answers = [
-        await deps.ballotRoute(aBallotRequest(token)),
-        await deps.ballotRoute(aBallotRequest(token, fields())),
-        await deps.ballotRoute(aBallotRequest(token, { step: "receipt" })),
-        await deps.ballotRoute(aBallotRequest(token, { step: "receipt" })),
-        await deps.ballotRoute(aBallotRequest(deps.ballotToken("an-dak-nong"))),
-      ];
-      for (const { body } of answers) expect(String(body)).not.toContain(receipt);
-      expect(answers[3]?.headers).toMatchObject({ location: `${ballotPath}?receipt=sent` });
-      const mailed = deps.mails.filter(({ text }) => text.includes(receipt));
-      expect(mailed.map(({ to }) => to.personId)).toEqual(["an-lam-dong"]);
+      const request = aBallotRequest(deps.ballotToken("an-lam-dong"), fields());
+      const cast = await castBallot({ ...deps, mailer: failingMailer }, request);
+      const receipt = findReceipt({ html: String((await deps.followRedirect(cast)).body) });
 
       const { Items: storedItems = [] } = await new DynamoDBClient({}).send(
         new ScanCommand({ TableName: localConfig.tables.work, ConsistentRead: true }),
       );
       const mail = storedItems.find(({ PK }) => PK?.S?.startsWith("MAIL#ballot-receipt"));
       expect(mail?.["state"]?.S).toBe("pending");
-      expect(mail?.["waiting"]?.M?.["text"]?.S).toContain("mở lại đường dẫn bỏ phiếu");
+      expect(receipt).toHaveLength(16);
       expect(JSON.stringify(storedItems)).not.toContain(receipt);
-    });
-
-    it("tries the receipt again within the hour if resending it failed", async () => {
-      const token = deps.ballotToken("an-lam-dong");
-      const nextHour = { ...deps, clock: { now: () => addSeconds(deps.clock.now(), 3_600) } };
-      const resend = async () =>
-        (await castBallot(nextHour, aBallotRequest(token, { step: "receipt" }))).headers?.["location"];
-      const before = deps.mails.length;
-      deps.engine.mails = false;
-      const duringOutage = [await resend(), await resend()];
-      deps.engine.mails = true;
-      expect([...duringOutage, await resend()]).toEqual(
-        ["failed", "failed", "sent"].map((status) => `/ballot/${token}?receipt=${status}`),
-      );
-      expect(deps.mails).toHaveLength(before + 1);
     });
 
     it("keeps the first ballot when the same link posts again", async () => {

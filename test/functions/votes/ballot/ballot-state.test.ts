@@ -38,3 +38,14 @@ it("judges a ballot by the round of its link", () => {
 it("speaks of no ballot to a member who cast none", () => {
   expect(openLink("closed", [withoutQuorum(1)])).not.toContain(voteAgain);
 });
+
+it.each(["already-cast", "closed"] as const)("promises no closing or result of a cancelled vote: %s", (status) => {
+  const session = aSession({}, { state: "cancelled" });
+  const page = renderPage(
+    BallotStatePage,
+    { session, status, linkRound: 1 },
+    { language: "vi", path: "/ballot/token" },
+  );
+  expect(page).toContain("Phiên này đã hủy");
+  expect(page).not.toMatch(/có hiệu lực|nhận phiếu đến|chậm nhất|được công bố/u);
+});

@@ -70,21 +70,10 @@ function readBallotDossier(deps: Vote, { person }: Viewer) {
 }
 
 describe("a member's choice", () => {
-  it("is warned about once, above the button that casts it", async () => {
-    const deps = await openCouncilVote();
-    const open = async (fields?: Record<string, string>) =>
-      parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken("council-2"), fields))).text;
-    expect(await open()).not.toContain("hộp thư");
-    expect(await open({ step: "review", ...agreeTo(1) })).toMatch(
-      /ai đọc được hộp thư.*nhờ quản trị viên.*địa chỉ riêng.*nhất trí.*Bỏ phiếu/u,
-    );
-  });
-
-  it("opens to a reader of her mailbox only after the result, with a receipt that no role is shown", async () => {
+  it("opens only after the result, with a receipt that no role is shown", async () => {
     const deps = await openCouncilVote();
     await castAll(deps, 1);
-    const mail = deps.mails.find(({ kind, to }) => kind === "ballot-receipt" && to.personId === "council-1");
-    const [receipt = ""] = /\b[0-9A-Z]{16}\b/u.exec(mail?.text ?? "") ?? [];
+    const receipt = await deps.readReceipt("council-1");
     const form = new URLSearchParams({ session: sessionId, receipt });
     const lookUp = async () => parsePage(await checkReceipt(deps, aPageRequest({ method: "POST", form }))).text;
     expect(await lookUp()).toContain("Phiếu còn niêm phong");

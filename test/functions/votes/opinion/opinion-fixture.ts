@@ -92,7 +92,7 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
     submitReading,
     list: async (viewer: string) => String((await listOpinions(deps, await buildRequest(viewer, viewer))).body),
     /** Requests the page that shows a member the opinion entered for them. */
-    memberPage: (member: string) => showOwnOpinion({ ...deps, files }, aBallotRequest(deps.ballotToken(member))),
+    memberPage: (member: string) => showOwnOpinion(deps, aBallotRequest(deps.ballotToken(member))),
     /** Uploads a scan and submits matching first and second readings. Returns both status codes. */
     enterAndConfirm: async (member: string, answers: Record<string, string>) => {
       await uploadScan(member, `${member}.pdf`);

@@ -36,7 +36,6 @@ it("adds a page to a written opinion, and shows every page to both readers and t
       /trang-1\.pdf.*scan\?page=2" target="_blank">trang-2\.pdf/s,
     );
   }
-  expect((await opinions.memberPage(member)).body).toContain("/opinion/scan?page=2");
   const open = async (query: string) =>
     JSON.stringify(await opinions.entryPage(leader, member, undefined, { scan: true, query }));
   expect(await open("")).toContain(first);

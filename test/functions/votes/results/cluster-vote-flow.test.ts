@@ -118,10 +118,10 @@ describe("a cluster's vote on flags, end to end, in order", { shuffle: false }, 
     expect(JSON.stringify(await deps.loadSession(1))).toBe(first);
   });
 
-  it("lets a voter find their entries with the emailed receipt", async () => {
+  it("lets a voter find their entries with the receipt", async () => {
     const { results } = await deps.loadSession(1);
     const mail = deps.mails.find(({ kind, to }) => kind === "ballot-receipt" && to.personId === "an-kon-tum");
-    const receipt = /[0-9A-Z]{16}/.exec(mail!.text)![0];
+    const receipt = await deps.readReceipt("an-kon-tum");
     const ownEntries = results[0]!.candidates.map(({ nominationId, entries }) =>
       entries.find(({ code }) => code === deps.ballotEncryptor.deriveEntryCode(receipt, nominationId)),
     );

@@ -138,10 +138,7 @@ describe("a nominee that only a silent member failed", () => {
   });
 
   it("shows a voter her own vote on it, and does not call that vote published", async () => {
-    const mail = deps.mails.find(
-      ({ to, subject }) => to.personId === "council-1" && subject.startsWith("Đã nhận phiếu"),
-    );
-    const [, receipt = ""] = /Mã biên nhận:\s+(\w{16})/u.exec(mail?.text ?? "") ?? [];
+    const receipt = await deps.readReceipt("council-1");
     const form = new URLSearchParams({ session: sessionId, receipt });
 
     const { text } = parsePage(

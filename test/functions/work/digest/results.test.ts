@@ -4,11 +4,10 @@ import { closeNomination } from "#functions/nomination-steps/close-nomination.ha
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
 import { buildBallotInvitationMail } from "#functions/votes/ballot/ballot-invitation.mails.ts";
-import { buildBallotReceiptMail } from "#functions/votes/ballot/ballot.mails.ts";
 import { Decision } from "#schemas/decision.ts";
 import type { NominationEnding } from "#schemas/nominations/nomination.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
-import { anId, aSession, aVoter } from "#test/support/a-session.ts";
+import { anId, aVoter } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { countHtmlWords, digestOf, layOut, listRowNames, now, numbers, publicUrl, to } from "./sample-digests.ts";
 import { aDecidedSession, buildSampleNotices } from "./sample-notices.ts";
@@ -139,11 +138,6 @@ it("groups a session's nominees by outcome", () => {
   const mail = buildSampleNotices()["result voter"];
   expect(listRowNames(mail)).toEqual(["Trần Văn Bình", "Võ Thị Lan", "HTX Số 1"]);
   expect(mail.text).toContain("Không được chọn:\n\n- HTX Số 1\n  Không đạt: 0/5");
-});
-
-it("keeps a receipt's code above its button", () => {
-  const { html } = buildBallotReceiptMail(aSession(), aVoter(1), "ABCDEFGHJKLM2345", publicUrl);
-  expect(html).toMatch(/font-size:27px[^>]*>ABCDEFGHJKLM2345<.*<a /u);
 });
 
 it.each([

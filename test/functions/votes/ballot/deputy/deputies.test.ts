@@ -226,7 +226,7 @@ describe("deputies in one vote, in order", { shuffle: false }, () => {
       ]);
     });
 
-    it("has its receipt emailed to the deputy", () => {
+    it("is confirmed by an email to the deputy", () => {
       const receipt = deps.mails.find(({ kind }) => kind === "ballot-receipt");
       expect(receipt?.to.email).toBe("em@dak-lak.example");
     });

@@ -77,7 +77,7 @@ beforeAll(async () => {
     ["an-dak-nong", { ...agreeTo(1, 2), [`choice-${id(3)}`]: "return", [`reason-${id(3)}`]: "Thiếu" }],
   ] as const) {
     expect((await deps.cast(voter, answers)).status).toBe(303);
-    receipts.set(voter, /\b[0-9A-Z]{16}\b/.exec(deps.mails.at(-1)!.text)![0]);
+    receipts.set(voter, await deps.readReceipt(voter));
   }
 });
 afterAll(() => deps.close());
@@ -203,16 +203,4 @@ describe("after the announcement, a receipt", () => {
     expect(new Set(codes).size).toBe(9);
     expect(page).toContain(`href="/receipts?session=${sessionId}"`);
   });
-});
-
-it("the receipt email links to the check page and reveals no choices", () => {
-  const [mail] = deps.mails.filter(({ kind }) => kind === "ballot-receipt");
-  for (const text of [mail!.text, mail!.html]) {
-    expect(text).toContain(`https://suyton.example/receipts?session=${sessionId}`);
-    // The receipt is random and could match the patterns below, so it is removed first.
-    const withoutReceipt = text.replaceAll(receipts.get("an-kon-tum")!, "");
-    expect(withoutReceipt).not.toMatch(/đồng ý|bổ sung|không có ý kiến|HTX|Thiếu/i);
-    expect(withoutReceipt).not.toMatch(/agree|abstain|n-0{15}/);
-  }
-  expect(mail!.subject).not.toContain(receipts.get("an-kon-tum"));
 });
