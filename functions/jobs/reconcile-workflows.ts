@@ -1,9 +1,8 @@
 import type { RedraftDeps } from "#functions/decisions/cancel/redraft-decision.ts";
 import { finishAbandonedDraft } from "#functions/decisions/draft/finish-abandoned-draft.ts";
 import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision.ts";
-import { signatureTimeoutSeconds } from "#functions/decisions/record/signature-timeout.rules.ts";
+import { restartDecisionWorkflow } from "#functions/decisions/record/restart-workflow.ts";
 import { idleThresholdSeconds } from "#functions/nominations/stages/reconcile-nomination.ts";
-import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { recordWithdrawals, type WithdrawalDeps } from "#functions/votes/results/record-withdrawals.ts";
 import { loadLogSince, startOfReview } from "#functions/votes/seats/changed-voters/load-voter-changes.ts";
@@ -12,14 +11,14 @@ import {
   type VoterChangeDeps,
 } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { hasUntoldSuccessor, recordMissedHandovers } from "#functions/votes/seats/follow-seat-log.ts";
+import { restartSessionWorkflow } from "#functions/votes/session/manage/restart-workflow.ts";
 import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import { followTieBreakerSeat } from "#functions/votes/tie/tie-breaker.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
-import { signatureDue } from "#schemas/rules/deadline.rules.ts";
-import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
@@ -63,18 +62,16 @@ async function refreshSession(deps: SessionDeps, id: Id, seatLog: readonly SeatE
 
 /** Returns whether the workflow had to be woken, started or restarted. */
 async function recoverSessionWorkflow(deps: SessionDeps, session: Session): Promise<boolean> {
-  const { sessions, executions, clock } = deps;
+  const { executions, clock } = deps;
   if (session.state === "cancelled" && session.taskToken === undefined) return false;
 
-  const seconds = secondsBetween(clock.now(), session.closesAt);
   const status = await executions.getStatus("session", session);
   if (status === "running") {
     if (await wakeSession(deps, session, await hasUntoldSuccessor(deps, session))) return true;
     if (!isLateToFinish(session, clock.now())) return false;
   }
 
-  const next = status === "absent" ? session : await sessions.save({ ...session, runs: (session.runs ?? 1) + 1 });
-  await executions.startSession(next, seconds);
+  await restartSessionWorkflow(deps, session, status);
   return true;
 }
 
@@ -114,16 +111,13 @@ export async function reconcileDecisions(
 }
 
 async function reconcileDecisionWorkflow(
-  { clock, decisions, executions }: Pick<Deps, "clock" | "decisions" | "executions">,
+  deps: Pick<Deps, "clock" | "decisions" | "executions">,
   decision: Decision,
 ): Promise<boolean> {
-  const status = await executions.getStatus("decision", decision);
-  if (status === "running") return deliverApproval({ executions }, decision);
+  const status = await deps.executions.getStatus("decision", decision);
+  if (status === "running") return deliverApproval(deps, decision);
 
-  const timeoutSeconds = signatureTimeoutSeconds(signatureDue(decision), clock.now());
-  if (status !== "absent") return restartDecisionWorkflow({ decisions, executions }, decision, timeoutSeconds);
-
-  await executions.startDecision(decision, timeoutSeconds);
+  await restartDecisionWorkflow(deps, decision, status);
   return true;
 }
 
@@ -137,21 +131,4 @@ async function deliverApproval(
   if (!isApproved || taskToken === undefined) return false;
 
   return (await executions.resume(taskToken, { outcome: "approved" })) === "resumed";
-}
-
-/** Returns false if the decision has changed since it was listed. */
-async function restartDecisionWorkflow(
-  { decisions, executions }: Pick<Deps, "decisions" | "executions">,
-  decision: Decision,
-  timeoutSeconds: number,
-): Promise<boolean> {
-  try {
-    // Save the run count first: if the start fails, the next sweep finds the execution absent and starts it.
-    const next = await decisions.save({ ...decision, runs: (decision.runs ?? 1) + 1 });
-    await executions.startDecision(next, timeoutSeconds);
-    return true;
-  } catch (error) {
-    if (error instanceof StaleWrite) return false;
-    throw error;
-  }
 }

@@ -15,6 +15,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
 import { followUpAwardRefusal } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
+import { awaitsAnyWorkflow, loadFailingWorkflows, maxHealthyRuns } from "#functions/work/stalls/failing-workflows.ts";
 import { createStallRecorder, type FoundStall } from "#functions/work/stalls/scan-stalls.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
@@ -84,15 +85,16 @@ async function loadScanContext(deps: SweepDeps, input: ScanInput, attempt: Sweep
   const hasWorkflowFailed = await attempt("List failed workflows", () =>
     deps.executions.loadFailureCheck("nomination"),
   );
+  const failing = await attempt("Find failing votes and decisions", () => loadFailingWorkflows(deps, input.unfinished));
   await attempt("Reconcile undelivered emails", () => deps.mailRecords.resolveBounces());
   const recordStalls = await attempt("Load stalls", () => createStallRecorder(deps, input.unfinished));
   const counts = await attempt("Load blocked decisions", () => deps.nominations.countOpen());
 
-  return { ...input, attempt, reassignToCluster, markObstacle, hasWorkflowFailed, recordStalls, counts };
+  return { ...input, attempt, reassignToCluster, markObstacle, hasWorkflowFailed, failing, recordStalls, counts };
 }
 
 async function scanBatch(deps: SweepDeps, context: ScanContext, batch: readonly Nomination[]): Promise<void> {
-  const { scan, unfinished, attempt, applyMergers, hasWorkflowFailed, recordStalls } = context;
+  const { scan, unfinished, attempt, applyMergers, hasWorkflowFailed, failing, recordStalls } = context;
   const merged = (await applyMergers?.(batch)) ?? batch;
   const current = await refreshNominations(deps, merged, unfinished, attempt);
 
@@ -106,7 +108,7 @@ async function scanBatch(deps: SweepDeps, context: ScanContext, batch: readonly 
   const reconciled = scanned.map(({ state: { nomination, stage } }, index) => ({
     nomination,
     stage,
-    adrift: isAdrift(nomination, outcomes[index]),
+    adrift: isAdrift(nomination, outcomes[index]) || (failing !== undefined && awaitsAnyWorkflow(nomination, failing)),
   }));
   const stalls = await attempt("Record stalls", () => recordStalls(reconciled));
   scan.stalls.push(...(stalls ?? []));
@@ -207,9 +209,6 @@ async function refreshNominations(
     recusalBatchSize,
   );
 }
-
-/** Further restarts are unlikely to fix a workflow that has needed more runs than this. */
-const maxHealthyRuns = 2;
 
 /** Whether a workflow could not be recovered. `outcome` is undefined if the attempt failed. */
 function isAdrift({ runs = 1 }: Nomination, outcome: ReconcileOutcome | undefined): boolean {

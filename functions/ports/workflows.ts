@@ -12,6 +12,9 @@ export type ResumeResult = "resumed" | "already-gone";
 /** Identifies the latest workflow execution of a record: its id, and how many executions were started for it. */
 export type ExecutionRef = { readonly id: Id; readonly runs?: number | undefined };
 
+/** `ended`: it failed, timed out or was aborted. */
+export type ExecutionStatus = "running" | "succeeded" | "ended" | "absent";
+
 /**
  * Starts, resumes and inspects the nomination, session and decision workflows. Executions are named after their record,
  * so starting is idempotent.
@@ -29,9 +32,9 @@ export type WorkflowClient = {
   readonly resume: (taskToken: string, result: unknown) => Promise<ResumeResult>;
   /** Returns a predicate for whether a record's latest execution failed, timed out or was aborted. */
   readonly loadFailureCheck: (machine: "nomination") => Promise<(record: ExecutionRef) => boolean>;
-  /** Returns the status of a record's latest execution. `ended`: it failed, timed out or was aborted. */
+  /** Returns the status of a record's latest execution. */
   readonly getStatus: (
     machine: "nomination" | "session" | "decision",
     record: ExecutionRef,
-  ) => Promise<"running" | "succeeded" | "ended" | "absent">;
+  ) => Promise<ExecutionStatus>;
 };

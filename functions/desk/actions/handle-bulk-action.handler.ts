@@ -1,12 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { reconcileNomination } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { findRemedyOrigin, isDossierPath } from "#functions/platform/pure/list-filter.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { reportFailure } from "#functions/platform/report-failure.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { findReminderRefusal } from "#functions/work/stalls/help.rules.ts";
@@ -29,6 +27,7 @@ import { listReassignableIds, remindOfOverdue } from "./holder-actions.ts";
 import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
 import { reassignForm, type Reassignment, type SeatChoice } from "./reassign.rules.ts";
 import { buildOutcomeUrl, type RemindResult, sendReminders } from "./remind.ts";
+import { runAgain } from "./run-again.ts";
 
 const dependencies = [
   providers.clock,
@@ -178,24 +177,10 @@ async function applyToSelection(
     return sendReminders(deps, nominations, input.by);
   }
 
-  const apply = (item: SelectedNomination) =>
-    input.act === "run" ? tryRestartWorkflow(deps, item) : tryReassign(deps, item, input);
-  const results = await mapInBatches(eligible, apply, concurrentWrites);
+  if (input.act === "run") return { count: await runAgain(deps, eligible), hasPostponed: false };
+
+  const results = await mapInBatches(eligible, (item) => tryReassign(deps, item, input), concurrentWrites);
   return { count: results.filter(Boolean).length, hasPostponed: false };
-}
-
-/** Returns false if the nomination changed concurrently, or if its workflow still cannot be recovered. */
-async function tryRestartWorkflow(deps: BulkActionDeps, { nomination, stage }: SelectedNomination): Promise<boolean> {
-  try {
-    await reconcileNomination(deps, { nomination, stage, hasFailed: true });
-    await deps.stalls.saveMany([{ nominationId: nomination.id, stall: undefined }]);
-    return true;
-  } catch (error) {
-    if (error instanceof StaleWrite) return false;
-
-    reportFailure(error, { metric: "ResumeFailures", operation: "Restart workflow", recordId: nomination.id });
-    return false;
-  }
 }
 
 /** Returns false if the nomination changed concurrently. */

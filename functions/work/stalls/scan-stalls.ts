@@ -18,7 +18,7 @@ import {
   needsHistoryReload,
 } from "./stall.rules.ts";
 
-/** An open nomination, its current stage, and whether its workflow could not be recovered. */
+/** An open nomination, its current stage, and whether its own, its vote's or its decision's workflow keeps failing. */
 type ScannedNomination = {
   readonly nomination: Nomination;
   readonly stage: StageRecord | undefined;

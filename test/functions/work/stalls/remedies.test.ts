@@ -2,6 +2,7 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { draftDecisionForGroup } from "#functions/decisions/draft/draft-group.ts";
 import { handleBulkAction } from "#functions/desk/actions/handle-bulk-action.handler.ts";
 import { reassignStage } from "#functions/desk/actions/reassign-stage.handler.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
@@ -17,7 +18,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
 import { aReviewRequest, aSeatRequest, aSignedInRequest } from "#test/support/a-request.ts";
-import { anId } from "#test/support/a-session.ts";
+import { anId, aSession } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
@@ -29,6 +30,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const id = anId("n", 1);
+const actor = { kind: "system" } as const;
 const readActions = async (who: string) => {
   const { body } = await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id } }));
   return parse(String(body)).querySelector(".trace")!;
@@ -75,6 +77,37 @@ describe("a workflow that fails at every run", () => {
     expect(await deps.stalls.listAll()).toEqual([]);
     expect(await failAndSweep()).toEqual(["adrift"]);
   });
+
+  it("is shown on the dossiers of its decision, whose execution the button restarts", async () => {
+    const decisionId = anId("d", 1);
+    await deps.nominate(1, { route: [{ name: "decision", secondsToAnswer: 86_400 }] });
+    await draftDecisionForGroup(deps, { id: decisionId, seasonId: "dot-xuat", award: "MERIT_CHAIR", actor });
+    await deps.nominate(2);
+    await expectStallAndRestart(decisionId);
+  });
+
+  it("is shown on the dossiers of its vote, whose execution the button restarts", async () => {
+    const { since } = await deps.nominate(1, { route: [{ name: "council-vote", secondsToAnswer: 86_400 }] });
+    const session = aSession({}, { body: "council", seasonId: "dot-xuat", opensAt: since, listedIds: [id] });
+    await deps.sessions.save({ ...session, version: 0 });
+    await deps.nominate(2);
+    await expectStallAndRestart(session.id);
+  });
+
+  async function expectStallAndRestart(recordId: string) {
+    const listAdrift = async () => (await deps.stalls.listAll()).filter(({ kind }) => kind === "adrift");
+    deps.engine.states.set(recordId, "ended");
+    for (let run = 1; run <= 2; run += 1) await sweepDeadlines(deps);
+    expect(await listAdrift()).toEqual([]);
+
+    await sweepDeadlines(deps);
+    expect(await listAdrift()).toMatchObject([{ nominationId: id }]);
+
+    const startCount = deps.started.length;
+    await pressFirstButton("desk");
+    expect(deps.started.slice(startCount)).toMatchObject([{ id: recordId }]);
+    expect(await listAdrift()).toEqual([]);
+  }
 
   it("is no longer shown once a run has lasted until the next sweep", async () => {
     await deps.nominate(1);
