@@ -8,6 +8,8 @@ export type PersonName = {
 
 /** Ông, Anh and Đồng are family names too. */
 const possibleFamilyName = /(?<=^|[\s.])(?:ông|anh|đồng chí) $/iu;
+/** A name has one form of address, so what looks like a second is its family name. */
+const twoFormsOfAddress = /(?<!\p{L})(?:ông|bà|anh|chị|đồng chí|đ\/c)(?!\p{L}).*[\s.](?:ông|anh|đồng chí) $/iu;
 /** A name that is plainly whole, so that a word before it is not its family name. */
 const wholeName = /^(?:\S+ (?:văn|thị) |(?:nguyễn|trần|lê|phạm|huỳnh|phan|võ|đặng|bùi|đỗ|ngô) \S+ )\S/iu;
 
@@ -19,12 +21,17 @@ export function readPersonName(text: string, { hasTitle = false } = {}): PersonN
   const written = text.normalize("NFC").replace(/\s+/gu, " ").trim();
   const bare = stripTitles(written, 2);
   const prefix = written.slice(0, written.length - bare.length);
-  const titles = hasTitle || wholeName.test(bare) ? prefix : prefix.replace(possibleFamilyName, "");
+  const endsWithTitle = (hasTitle && !twoFormsOfAddress.test(prefix)) || wholeName.test(bare);
+  const titles = endsWithTitle ? prefix : prefix.replace(possibleFamilyName, "");
   const [salutation, second] = (["Ông", "Bà"] as const).filter((word) =>
     titles.toLowerCase().includes(word.toLowerCase()),
   );
   return { name: written.slice(titles.length), ...(salutation && !second && { salutation }) };
 }
+
+/** Nobody addresses a woman as Ông, so that word begins her name. */
+export const isWomanNamedOng = (name: string, salutation: PersonName["salutation"]): boolean =>
+  salutation === "Bà" && /^ông /iu.test(name) && !wholeName.test(stripTitles(name));
 
 /** The middle name "Thị" is a woman's, and "Văn" right after the family name is a man's. Other names do not tell. */
 export function inferSalutation(name: string): PersonName["salutation"] {

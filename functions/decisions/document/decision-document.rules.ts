@@ -1,5 +1,5 @@
 import { proceduralLegalBases, type CouncilResult } from "#functions/nominations/letters/bases.rules.ts";
-import { addressHolder } from "#functions/nominations/letters/certificate.rules.ts";
+import { addressHolder, seemsAddressed } from "#functions/nominations/letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds } from "#functions/nominations/letters/grant.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { signingBodies } from "#schemas/catalogue/documents/signing-capacities.ts";
@@ -106,7 +106,9 @@ function buildGrantingDocument(facts: DecisionFacts): DecisionDocument {
 function addSalutations(lines: PrintedAwardee[], { awardees, usesWordingRules }: Decision): PrintedAwardee[] {
   if (!usesWordingRules) return lines;
   return lines.map((line, index) => {
-    const nominee = awardees[index]?.nominee;
+    const { nominee, hasFamilyNameOng } = awardees[index] ?? {};
+    // An earlier release took every Ông for a title, and verification must compose its decisions as they were signed.
+    if (seemsAddressed(line.name) && !hasFamilyNameOng) return line;
     return nominee?.salutation ? { ...line, name: addressHolder(line.name, nominee) } : line;
   });
 }

@@ -3,17 +3,19 @@ import type { CertificatesDocument } from "#schemas/documents/certificate-docume
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { stripTitles } from "#schemas/values/normalise-text.ts";
-import { inferSalutation } from "#schemas/values/person-name.ts";
+import { inferSalutation, isWomanNamedOng } from "#schemas/values/person-name.ts";
 
 /**
  * Puts "Ông" or "Bà" before a person's name. If the nominator chose neither, the middle names "Văn" and "Thị" decide;
  * any other name gets both, as on a preprinted certificate.
  */
 export function addressHolder(name: string, nominee: Pick<Nominee, "kind" | "salutation"> | undefined): string {
-  const isAddressed = /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
+  const isAddressed = seemsAddressed(name) && !isWomanNamedOng(name, nominee?.salutation);
   if (nominee?.kind !== "individual" || isAddressed) return name;
   return `${nominee.salutation ?? inferSalutation(name) ?? "Ông (Bà)"} ${name}`;
 }
+
+export const seemsAddressed = (name: string): boolean => /^(?:ông|bà)[ :/]/iu.test(name) && stripTitles(name) !== name;
 
 /** Whether a certificate's name is this one, with or without what `addressHolder` puts before it. */
 export const isPrintedName = (printed: string, name: string): boolean =>

@@ -10,7 +10,7 @@ import type { TableNote } from "#schemas/documents/table.ts";
 import type { NominationDetails } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson } from "#schemas/nominations/people-list.ts";
 import { Line } from "#schemas/primitives.ts";
-import { holdsOnlyName, namesTeam, readPersonName } from "#schemas/values/person-name.ts";
+import { holdsOnlyName, namesTeam, isWomanNamedOng, readPersonName } from "#schemas/values/person-name.ts";
 import { parseDetailsForm } from "../achievement-report/details.rules.ts";
 import { normaliseMerit, withMerit } from "../achievement-report/merit.rules.ts";
 import type { PeopleColumn, PeopleSheetRow, RowDoubt } from "./check-people.rules.ts";
@@ -84,7 +84,10 @@ export function parsePeopleSheet(rows: readonly SheetDataRow<PeopleColumn>[]): {
   const personRows = rows.map((row, index) => {
     const { number, text, at } = row;
     const listedName = written[index] ?? "";
-    const { name, salutation = readSalutation(row, listedName) } = readPersonName(listedName, { hasTitle });
+    const stated = readSalutation(row, listedName);
+    const { name, salutation = stated } = readPersonName(listedName, {
+      hasTitle: hasTitle && !isWomanNamedOng(listedName, stated),
+    });
     if (name !== listedName) removals.push({ at: at("nomineeName"), text: `${listedName} → ${name}` });
     const form = new URLSearchParams();
     for (const column of peopleColumns) form.set(column, column === "nomineeName" ? name : text(column));

@@ -1,5 +1,6 @@
 import type { Awardee, Decision, SignedRecord } from "../../decision.ts";
 import type { Organisation } from "../../registry/registry.ts";
+import { isWomanNamedOng } from "../../values/person-name.ts";
 import { isPrintable } from "../../values/printable.ts";
 import { formatLegacyLocality, namesLocality } from "../../values/province-name.ts";
 import { isFormerUnitName, nameNominee, namesUnit, replaceFormerNames } from "../registry/nominee-name.rules.ts";
@@ -34,7 +35,7 @@ export function wordAwardee(
   registered: WordedUnit | undefined,
   locality: string = formatLegacyLocality(awardee.province),
 ): Awardee {
-  const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, ...typed } = awardee;
+  const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, hasFamilyNameOng: _hasOng, ...typed } = awardee;
   const { nominee, organisationName, province, merit, reworded } = typed;
   const unit = registered ?? { kind: "unit", name: organisationName, province };
   const wording = wordNominee({ ...nominee, position: reworded?.position ?? nominee.position }, unit);
@@ -54,6 +55,7 @@ export function wordAwardee(
     ...typed,
     ...(Object.keys(renamed).length > 0 && { renamed }),
     ...(omitsWorkplace && { omitsWorkplace }),
+    ...(isWomanNamedOng(typed.respelled?.line.name ?? name, nominee.salutation) && { hasFamilyNameOng: true }),
   };
 }
 

@@ -6,6 +6,7 @@ it.each([
   ["Lê Văn Anh", "Bà", "Bà Lê Văn Anh"],
   ["Nguyễn Văn Hùng", undefined, "Ông Nguyễn Văn Hùng"],
   ["Ông Thị Lan", undefined, "Bà Ông Thị Lan"],
+  ["Ông Mỹ Linh", "Bà", "Bà Ông Mỹ Linh"],
   ["Bà Tô Ngọc Lan", undefined, "Bà Tô Ngọc Lan"],
   ["Trần Minh Anh", undefined, "Ông (Bà) Trần Minh Anh"],
 ] as const)("addresses %s, given %s, as %s", (name, salutation, addressed) => {

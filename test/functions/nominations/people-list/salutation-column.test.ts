@@ -52,6 +52,8 @@ it.each([
 
 it.each([
   ["Quách Thị Nhạn", "Nữ", "Bà|Quách Thị Nhạn"],
+  ["Bà Ông Mỹ Linh", "", "Bà|Ông Mỹ Linh"],
+  ["Ông Ông Minh Tuấn", "", "Ông|Ông Minh Tuấn"],
   ["Văn Thị Hoa", "Nữ", "Bà|Văn Thị Hoa"],
   ["Văn Thu Hà", "Nữ", "Bà|Văn Thu Hà"],
   ["Lê Thanh Văn", "Nữ", "Bà|Lê Thanh Văn"],
@@ -94,4 +96,9 @@ it("loads the template that had no such column", async () => {
   const titles = columns.slice(0, -1).map((column) => headings[column].title);
   const file = writeSheets({ list: aSheet([titles, ["Lê Thu Hà", "Kế toán", "Quyết toán đúng hạn"]]) });
   expect(await read(file)).toEqual({ people: ["-|Lê Thu Hà"], unused: [] });
+});
+
+it("keeps a woman's family name Ông in a list that puts titles before other names", async () => {
+  const list = `${aList("Giới tính", "Nữ", "Ông Mỹ Linh")}\nÔng Lê Ba;Thủ kho;Giữ kho tốt;Nam`;
+  expect(await read(list)).toEqual({ people: ["Bà|Ông Mỹ Linh", "Ông|Lê Ba"], unused: [] });
 });

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { readSignedFile } from "#functions/decisions/archive/archived-decisions.ts";
 import { findSignedMismatches, type SignedDocument } from "#functions/decisions/archive/signed-record.rules.ts";
 import { buildCertificatesDocument } from "#functions/decisions/document/certificates-document.rules.ts";
+import { composeIssuedDecision } from "#functions/decisions/document/compose-decision.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
@@ -71,7 +72,7 @@ async function issue({ id }: Decision) {
     publicUrl: "",
   };
   const holders = buildCertificatesDocument(facts).holders.map(({ rollNumber: _rollNumber, ...holder }) => holder);
-  return { decision, holders, mismatches: findSignedMismatches(decision, paper as SignedDocument) };
+  return { decision, paper, holders, mismatches: findSignedMismatches(decision, paper as SignedDocument) };
 }
 
 describe("a decision", () => {
@@ -81,6 +82,21 @@ describe("a decision", () => {
     expect(holders).toEqual(tidied);
     expect(decision.awardees).toMatchObject(typed);
     expect(mismatches).toEqual([]);
+  });
+
+  it("addresses a woman whose family name is Ông, unless an earlier release signed it", async () => {
+    const { awardees, ...stored } = await draft();
+    const nominee = { ...awardees[1]!.nominee, name: "Ông Mỹ Linh", salutation: "Bà" } as const;
+    const { decision, paper, holders, mismatches } = await issue(
+      await deps.decisions.save({ ...stored, awardees: [{ ...awardees[1]!, nominee }] }),
+    );
+    expect(JSON.stringify(paper.articles)).toContain("cho Bà Ông Mỹ Linh");
+    expect([holders[0]?.name, mismatches]).toEqual(["Bà Ông Mỹ Linh", []]);
+    expect((await composeIssuedDecision(deps, decision, true))?.articles).toEqual(paper.articles);
+
+    const earlier = decision.awardees.map(({ hasFamilyNameOng: _flag, ...awardee }) => awardee);
+    const composed = await composeIssuedDecision(deps, { ...decision, awardees: earlier }, true);
+    expect(JSON.stringify(composed?.articles)).toContain("cho Ông Mỹ Linh");
   });
 
   it("prints an earlier release's draft as typed, and agrees with its file", async () => {
