@@ -12,10 +12,10 @@ import { Email } from "#schemas/primitives.ts";
 import { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
-import { type DataSubject } from "./data-subject.rules.ts";
+import { type DataSubject, listOtherObjectors } from "./data-subject.rules.ts";
 import { buildExport, formatExport } from "./export.rules.ts";
 import { findMatches, findObstacle, loadDataSubject } from "./load-data-subject.ts";
-import { erasureForm, searchForm } from "./request-forms.rules.ts";
+import { erasureForm, type Match, searchForm } from "./request-forms.rules.ts";
 import { requestMessages } from "./request.messages.ts";
 import { SearchPage, DataSubjectPage } from "./request.page.tsx";
 
@@ -69,6 +69,8 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
         if (email === undefined) return { errors: { who: errors.email } };
         const subject = await loadDataSubject(deps, { email }, request.viewer);
         if (!subject.person && subject.objections.length === 0) return { errors: { who: errors.unknownEmail } };
+        const matches = listMailboxUsers(subject, email);
+        if (matches.length > 1) return htmlReply(pageContext, SearchPage, { form, matches });
         return showDataSubject(deps, request, subject);
       }
       if (unit === undefined) return { errors: { unit: errors.unit } };
@@ -87,6 +89,11 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
     },
   });
 }
+
+const listMailboxUsers = (subject: DataSubject, email: string): Match[] => [
+  { key: subject.key, name: subject.name, unit: email },
+  ...listOtherObjectors(subject).map((objector) => ({ key: { email, objector }, name: objector, unit: email })),
+];
 
 async function showDataSubject(deps: RequestDeps, request: AuthorisedRequest, subject: DataSubject) {
   const form = erasureForm(request.language).blank();

@@ -9,6 +9,7 @@ import type { Organisation, PastAward, Person, PersonRole } from "#schemas/regis
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { listLiveTerms } from "#schemas/rules/registry/join-status.rules.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
+import { isSameName } from "#schemas/values/normalise-text.ts";
 
 /** The stored records about one person. Some also hold other people's data. */
 export type DataSubject = {
@@ -21,7 +22,10 @@ export type DataSubject = {
   readonly passkeys: readonly Passkey[];
   readonly apiKeys: readonly ApiKey[];
   readonly corrections: readonly SeatEvent[];
+  /** All that were sent from the address, which an erasure covers. */
   readonly objections: readonly Objection[];
+  /** Those of `objections` whose author a page may name. */
+  readonly namedObjections: readonly Objection[];
   readonly nominations: readonly { nomination: Nomination; fileNames: readonly string[] }[];
   readonly awards: readonly PastAward[];
   /** The entered awards that do not count, and so are not among `awards`. */
@@ -39,6 +43,23 @@ export type Obstacle = "erased" | "nothing" | "seat" | "work";
 
 export const listJoinRequests = ({ organisations, person }: DataSubject): Organisation[] =>
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
+
+/** Selects the objections in the subject's present or former name. Others may have written from her mailbox. */
+export function selectOwnObjections({ name, person, corrections, namedObjections }: DataSubject): Objection[] {
+  const names = [
+    name,
+    ...(person?.formerly ?? []).map((former) => former.name),
+    ...corrections.flatMap(({ facts }) => facts["fromName"] ?? []),
+  ];
+  return namedObjections.filter((objection) => names.some((one) => isSameName(one, objection.name)));
+}
+
+/** Names each other person who objected from the subject's mailbox, once. */
+export function listOtherObjectors(subject: DataSubject): string[] {
+  const own = selectOwnObjections(subject);
+  const names = subject.namedObjections.filter((objection) => !own.includes(objection)).map(({ name }) => name);
+  return names.filter((name, index) => names.findIndex((other) => isSameName(other, name)) === index);
+}
 
 export function findStoredObstacle(subject: DataSubject, today: LocalDate): Obstacle | undefined {
   const { email, person, objections } = subject;

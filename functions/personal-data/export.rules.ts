@@ -1,3 +1,5 @@
+import type { SeatEvent } from "#schemas/registry/seat-change.ts";
+import { eraseIfAddress, isErasedAddress } from "#schemas/values/erased.ts";
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
@@ -6,7 +8,7 @@ import type { DossierTexts, EveryText, TextField } from "#schemas/nominations/do
 import { Instant, type Language, LocalDate } from "#schemas/primitives.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
-import { listJoinRequests, type DataSubject } from "./data-subject.rules.ts";
+import { listJoinRequests, selectOwnObjections, type DataSubject } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 
 type Labels = (typeof exportMessages)[Language];
@@ -18,16 +20,12 @@ type Export = Readonly<Record<keyof Labels["sections"], readonly Entry[]>>;
  * are left out, because they would show who voted.
  */
 export function buildExport(subject: DataSubject, language: Language): Export {
-  const { name, email = "", person, terms, passkeys, corrections, objections, awards } = subject;
+  const { name, email = "", person, terms, passkeys, corrections, awards } = subject;
   const nameOf = (id: string) => subject.organisations.find((unit) => unit.id === id)?.name ?? id;
   return {
     person: [{ name, email: isPlaceholderAddress(email) ? undefined : subject.email, phone: person?.phone }],
     formerDetails: [
-      ...corrections.map(({ at, facts }) => ({
-        name: facts["fromName"],
-        email: isPlaceholderAddress(facts["fromEmail"] ?? "") ? undefined : facts["fromEmail"],
-        until: at,
-      })),
+      ...corrections.map((correction) => toFormerDetails(correction, isErasedAddress(email))),
       // A registry file renames a person without a correction in the log.
       ...(person?.formerly ?? [])
         .filter(({ replacedAt }) => !corrections.some(({ at }) => at === replacedAt))
@@ -59,7 +57,7 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       answer: joining?.answer && exportMessages[language].answers[joining.answer.given],
       reason: joining?.answer?.reason,
     })),
-    objections: objections.map(({ nominee, text, at, answeredAt, ...objector }) => ({
+    objections: selectOwnObjections(subject).map(({ nominee, text, at, answeredAt, ...objector }) => ({
       name: objector.name,
       nominee,
       text,
@@ -141,4 +139,11 @@ export function formatExport(data: Export, language: Language): string {
     ...section.entries.map((rows) => rows.map((row) => `${row.label}: ${row.value}`).join("\n")),
   ]);
   return `${[title, ...sections, omitted].join("\n\n")}\n`;
+}
+
+/** The log of roles is evidence and keeps its addresses, so those of an erased person are left out here. */
+function toFormerDetails({ at, facts }: SeatEvent, isErased: boolean) {
+  const { fromName = "", fromEmail = "" } = facts;
+  if (isErased) return { name: eraseIfAddress(fromName), until: at };
+  return { name: fromName, email: isPlaceholderAddress(fromEmail) ? undefined : fromEmail, until: at };
 }

@@ -1,3 +1,4 @@
+import { hidesObjectors } from "#functions/nominations/dossier/objections.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -28,6 +29,7 @@ const noRecords = {
   apiKeys: [],
   corrections: [],
   objections: [],
+  namedObjections: [],
   nominations: [],
   awards: [],
   awardEntries: [],
@@ -100,10 +102,11 @@ export async function loadDataSubject(
   const email = "email" in key ? (person?.email ?? key.email) : person?.email;
   if (email === undefined) throw new NotFound("No person has this id");
 
-  const objections = await loadSentObjections(deps, email, viewer);
-  if (!person) return { ...noRecords, key, name: objections[0]?.name ?? "", email, objections };
+  const sent = await loadSentObjections(deps, email, viewer);
+  const objector = "email" in key ? key.objector : undefined;
+  if (person && objector === undefined) return { ...(await loadAccount(deps, person)), email, ...sent };
 
-  return { ...(await loadAccount(deps, person)), email, objections };
+  return { ...noRecords, key, name: objector ?? sent.namedObjections[0]?.name ?? "", email, ...sent };
 }
 
 async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataSubject> {
@@ -139,7 +142,10 @@ async function loadSentObjections(deps: DataSubjectDeps, email: string, viewer: 
   const judge = viewer && (await loadJudge(deps, viewer));
   const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
   const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
-  return sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
+  const unnamedIds = objected.filter(hidesObjectors).map(({ id }) => id);
+
+  const objections = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
+  return { objections, namedObjections: objections.filter(({ nominationId }) => !unnamedIds.includes(nominationId)) };
 }
 
 async function loadNominee(

@@ -42,13 +42,18 @@ export function SearchPage({ form, matches = [], isErased = false }: SearchProps
       {matches.length > 0 && <h2>{messages.matches}</h2>}
       {matches.map(({ key, name, unit }) => (
         <>
-          <h3>{`${name}, ${"person" in key ? messages.account : messages.nominee}, ${unit}`}</h3>
+          <h3>{`${name}, ${messages[classifyKey(key)]}, ${unit}`}</h3>
           <StepButtons subjectKey={key} labels={{ show: messages.open }} />
         </>
       ))}
       {isErased && <ListSection {...noticeMessages[language].kept} />}
     </Layout>
   );
+}
+
+function classifyKey(key: DataSubjectKey) {
+  if ("person" in key) return "account";
+  return "email" in key ? "objector" : "nominee";
 }
 
 type DataSubjectProps = {

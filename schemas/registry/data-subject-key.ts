@@ -1,10 +1,11 @@
 import * as z from "zod";
 import { Email, Slug } from "../primitives.ts";
 
-/** Whom a request for personal data is about: an account, an address without one, or a unit's nominee. */
+/** Whom a request for personal data is about: an account, an objector, or a unit's nominee. */
 export const DataSubjectKey = z.union([
   z.object({ person: Slug }),
-  z.object({ email: Email }),
+  // Offices share mailboxes, so `objector` names one of those who wrote from the address.
+  z.object({ email: Email, objector: z.string().max(200).optional() }),
   z.object({ organisation: Slug, nominee: z.string().max(200), namesake: z.string().max(200) }),
 ]);
 export type DataSubjectKey = z.infer<typeof DataSubjectKey>;

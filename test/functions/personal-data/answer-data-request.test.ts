@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { indexAddresses } from "#functions/adapters/dynamodb/migrations/index-addresses.ts";
+import { writeWithSeatLog } from "#functions/adapters/dynamodb/seats/dynamo-seat-log.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { answerDataRequest } from "#functions/personal-data/answer-data-request.handler.ts";
 import { findOrBuildPerson } from "#functions/registry/people/find-or-build-person.ts";
@@ -57,8 +58,9 @@ const anObjection = {
   at,
 };
 /** As an earlier release stored it, and the migration finds it. */
-async function storeObjection(answer: object) {
-  await table().write([{ put: { ...keys.objection(anId("n", 1), 1), ...anObjection, ...answer } }]);
+async function storeObjection(fields: object) {
+  const objection = { ...anObjection, ...fields };
+  await table().write([{ put: { ...keys.objection(anId("n", 1), objection.number), ...objection } }]);
   await indexAddresses({ table: table(), scanner: scanFromStart() });
 }
 
@@ -123,6 +125,27 @@ describe("export", () => {
       formerDetails: [{ name: "Y Hoa" }],
     });
     expect(json).not.toContain("lan@");
+  });
+
+  it("gives each person who objected from one mailbox only her own objection", async () => {
+    const email = "hoa@poko.example";
+    await storeObjection({ email });
+    await storeObjection({ email, number: 2, name: "Bà Y Hoa", text: "Chưa nộp thuế." });
+    expect(parsePage(await post({ who: email })).text).toMatch(/Y Hoa, .*Lê Dân, người gửi ý kiến/u);
+
+    const readTexts = async (key: Record<string, string>) => (await download(key, "text")).match(/Còn nợ|Chưa nộp/gu);
+    expect(await readTexts({ person: "hoa" })).toEqual(["Chưa nộp"]);
+    expect(await readTexts({ email, objector: "Lê Dân" })).toEqual(["Còn nợ"]);
+  });
+
+  it("names no objector to a collective of the national Alliance, and still erases her", async () => {
+    const nominee = { kind: "collective", name: "Văn phòng", organisationId: "lien-minh-htx-viet-nam" } as const;
+    await deps.nominations.save({ after: aDraft({ id: anId("n", 1), nominee }), events: [] });
+    await storeObjection({ answeredAt: at });
+    expect(parsePage(await post({ who: objector })).text).not.toMatch(/Lê Dân|Còn nợ/u);
+
+    await erase({ email: objector });
+    expect(await readTable()).not.toMatch(/dan@thon1|Lê Dân/u);
   });
 
   it("leaves no searched address in the administrator's browser", async () => {
@@ -204,6 +227,18 @@ describe("erasure", () => {
     await deps.importRegistryFile(sampleRegistry);
     expect((await deps.registry.findPerson(id))?.email).toBe(`${id}@erased.invalid`);
     expect((await deps.registry.findPersonByEmail(email))?.name).toBe("Người Mới");
+  });
+
+  it("leaves no former address on her page", async () => {
+    const facts = { person: "hoa", fromName: "Y Hoa", fromEmail: "cu@poko.example", toName: "Y Hoa" };
+    const event = { kind: "corrected", at, actor: { kind: "system" }, facts } as const;
+    await writeWithSeatLog(table(), () => Promise.resolve({ event, writes: [] }));
+    await endSeatsOf("hoa");
+    const readPage = async () => parsePage(await post({ person: "hoa", step: "show" })).text;
+    expect(await readPage()).toContain("cu@poko.example");
+
+    await erase({ person: "hoa" });
+    expect(await readPage()).not.toContain("@poko.example");
   });
 
   it("is refused while an emailed task waits, even before an index shows it", async () => {
