@@ -99,6 +99,6 @@ it("loads the template that had no such column", async () => {
 });
 
 it("keeps a woman's family name Ông in a list that puts titles before other names", async () => {
-  const list = `${aList("Giới tính", "Nữ", "Ông Mỹ Linh")}\nÔng Lê Ba;Thủ kho;Giữ kho tốt;Nam`;
-  expect(await read(list)).toEqual({ people: ["Bà|Ông Mỹ Linh", "Ông|Lê Ba"], unused: [] });
+  const list = `${aList("Giới tính", "Nữ", "Ông Mỹ Linh")}\nÔng Lê Văn Ba;Thủ kho;Giữ kho tốt;Nam`;
+  expect(await read(list)).toEqual({ people: ["Bà|Ông Mỹ Linh", "Ông|Lê Văn Ba"], unused: [] });
 });
