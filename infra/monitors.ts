@@ -30,8 +30,11 @@ export type Monitor = {
   readonly metrics: readonly MetricName[];
   readonly statistic: "Sum" | "Maximum";
   readonly periodMinutes: number;
-  /** Fires when one period exceeds `above`, or when `silentPeriods` in a row have no data. */
-  readonly alarm?: { readonly above: number } | { readonly silentPeriods: number };
+  /**
+   * Fires when one period exceeds `above`, or when `silentPeriods` in a row have no data. With `keepsState`, a period
+   * without data changes nothing: SES may publish no rate while it sends nothing, and the rate is no better for that.
+   */
+  readonly alarm?: { readonly above: number; readonly keepsState?: true } | { readonly silentPeriods: number };
 };
 
 const perFiveMinutes = { statistic: "Sum", periodMinutes: 5 } as const;
@@ -197,7 +200,7 @@ export const monitors: readonly Monitor[] = [
     metrics: ["BounceRate"],
     statistic: "Maximum",
     periodMinutes: 60,
-    alarm: { above: 0.03 },
+    alarm: { above: 0.03, keepsState: true },
   },
   {
     name: "Complaints",
@@ -206,6 +209,6 @@ export const monitors: readonly Monitor[] = [
     metrics: ["ComplaintRate"],
     statistic: "Maximum",
     periodMinutes: 60,
-    alarm: { above: 0.0008 },
+    alarm: { above: 0.0008, keepsState: true },
   },
 ];

@@ -1,12 +1,12 @@
-import type { SeatEvent } from "#schemas/registry/seat-change.ts";
-import { eraseIfAddress, isErasedAddress } from "#schemas/values/erased.ts";
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierTexts, EveryText, TextField } from "#schemas/nominations/dossier-texts.ts";
 import { Instant, type Language, LocalDate } from "#schemas/primitives.ts";
+import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
+import { eraseIfAddress, isErasedAddress } from "#schemas/values/erased.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { listJoinRequests, selectOwnObjections, type DataSubject } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";

@@ -125,7 +125,7 @@ function toAlarmThreshold(condition: NonNullable<Monitor["alarm"]>) {
       threshold: condition.above,
       comparisonOperator: ComparisonOperator.GREATER_THAN_THRESHOLD,
       evaluationPeriods: 1,
-      treatMissingData: TreatMissingData.NOT_BREACHING,
+      treatMissingData: condition.keepsState ? TreatMissingData.IGNORE : TreatMissingData.NOT_BREACHING,
     };
   }
   return {

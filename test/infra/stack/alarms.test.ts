@@ -44,6 +44,10 @@ describe("alarms", () => {
     expect(alarm("Complaints")["Threshold"]).toBeLessThan(0.001);
   });
 
+  it.each(["Bounces", "Complaints"])("keep the state of %s while no email is sent", (name) => {
+    expect(alarm(name)).toMatchObject({ TreatMissingData: "ignore" });
+  });
+
   it("fire on more than 10,000 requests in five minutes", () => {
     expect(alarm("Requests")).toMatchObject({ MetricName: "Count", Statistic: "Sum", Period: 300, Threshold: 10_000 });
   });
