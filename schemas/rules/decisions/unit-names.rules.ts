@@ -7,6 +7,7 @@ import { isFormerUnitName, nameNominee, namesUnit, replaceFormerNames } from "..
 import { wordMerit } from "../wording/merit-wording.rules.ts";
 import { type NomineeWording, type WordedUnit, wordNominee } from "../wording/nominee-wording.rules.ts";
 import { completeClosingRank } from "../wording/places.rules.ts";
+import { printedName } from "./issued-award.rules.ts";
 
 type Unit = Pick<Organisation, "id"> & WordedUnit;
 
@@ -35,7 +36,7 @@ export function wordAwardee(
   registered: WordedUnit | undefined,
   locality: string = formatLegacyLocality(awardee.province),
 ): Awardee {
-  const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, hasFamilyNameOng: _hasOng, ...typed } = awardee;
+  const { renamed: _renamed, omitsWorkplace: _omitsWorkplace, ...typed } = awardee;
   const { nominee, organisationName, province, merit, reworded } = typed;
   const unit = registered ?? { kind: "unit", name: organisationName, province };
   const wording = wordNominee({ ...nominee, position: reworded?.position ?? nominee.position }, unit);
@@ -51,12 +52,16 @@ export function wordAwardee(
     ...(printedMerit !== merit && { merit: printedMerit }),
   };
   const omitsWorkplace = reworded?.omitsAlliance ?? (isPerson && workplace === undefined);
-  return {
+  return markFamilyNameOng({
     ...typed,
     ...(Object.keys(renamed).length > 0 && { renamed }),
     ...(omitsWorkplace && { omitsWorkplace }),
-    ...(isWomanNamedOng(typed.respelled?.line.name ?? name, nominee.salutation) && { hasFamilyNameOng: true }),
-  };
+  });
+}
+
+function markFamilyNameOng({ hasFamilyNameOng: _earlier, ...awardee }: Awardee): Awardee {
+  const hasFamilyNameOng = isWomanNamedOng(printedName(awardee), awardee.nominee.salutation);
+  return hasFamilyNameOng ? { ...awardee, hasFamilyNameOng } : awardee;
 }
 
 /** Without the alliance, the province follows a person's post or a collective's name at once. */
