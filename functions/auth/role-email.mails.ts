@@ -20,7 +20,7 @@ export const messages = {
       `${by} đề nghị thay người giữ vai trò dưới đây. Người giữ vai trò này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     button: "Xem và trả lời",
     ifUnanswered: (isRenewable: boolean) =>
-      `Trước khi có người đồng ý, không có gì thay đổi. Nếu không ai trả lời đến hết hạn, đề nghị ${isRenewable ? "được gửi lại một lần và hỏi thêm người" : "tự hết hiệu lực"}. Nếu thấy đề nghị này bất thường, xin chọn “Không đồng ý” và gọi ngay số điện thoại ở cuối thư.`,
+      `Đề nghị này chỉ có hiệu lực khi có người đồng ý. Nếu không ai trả lời đến hết hạn, đề nghị ${isRenewable ? "được gửi lại một lần và hỏi thêm người" : "tự hết hiệu lực"}. Nếu thấy đề nghị này bất thường, xin chọn “Không đồng ý” và gọi ngay số điện thoại ở cuối thư.`,
   },
   added: {
     subject: (until: string, role: string) => `Cần ý kiến, hạn ${until}: thêm người giữ vai trò ${role}`,
@@ -28,7 +28,8 @@ export const messages = {
       `${by} đề nghị giao vai trò dưới đây cho thêm một người. Đây là vai trò quyết định hoặc có quyền bỏ phiếu, nên cần thêm một người đồng ý. Ông/bà là một trong những người có quyền trả lời.`,
     refused: {
       subject: (role: string) => `Không được đồng ý: thêm người giữ vai trò ${role}`,
-      intro: (by: string) => `${by} không đồng ý với đề nghị dưới đây của ông/bà. Không có gì thay đổi.`,
+      intro: (by: string) =>
+        `${by} không đồng ý với đề nghị dưới đây của ông/bà, nên đề nghị này không được thực hiện.`,
     },
   },
   record: {
@@ -39,7 +40,8 @@ export const messages = {
     to: "Sửa thành",
     refused: {
       subject: (name: string) => `Không được đồng ý: sửa thông tin của ${name}`,
-      intro: (by: string) => `${by} không đồng ý với đề nghị dưới đây của ông/bà. Thông tin trong danh bạ vẫn như cũ.`,
+      intro: (by: string) =>
+        `${by} không đồng ý với đề nghị dưới đây của ông/bà. Tên và địa chỉ thư trong danh bạ vẫn như cũ.`,
     },
   },
   lostPasskeys: {
@@ -75,7 +77,7 @@ export const messages = {
   refused: {
     subject: (role: string) => `Không được đồng ý: thay người giữ vai trò ${role}`,
     intro: (by: string) =>
-      `${by} không đồng ý với đề nghị dưới đây của ông/bà. Người đang giữ vai trò vẫn tiếp tục; không có gì thay đổi.`,
+      `${by} không đồng ý với đề nghị dưới đây của ông/bà, nên vai trò này không chuyển cho người nhận.`,
   },
   outgoing: {
     subject: (role: string) => `Ông/bà đã bàn giao vai trò ${role}`,

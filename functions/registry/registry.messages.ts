@@ -28,6 +28,7 @@ type RegistryMessages = {
     readonly correct: string;
     readonly end: string;
     readonly change: string;
+    readonly others: (name: string) => string;
   };
   readonly clusters: {
     readonly title: (year: number) => string;
@@ -53,7 +54,9 @@ type RegistryMessages = {
       | "ended"
       | "pledgeOptional"
       | "pledgeRequired"
+      | "phone"
       | "province"
+      | "renamed"
       | "season"
       | "seasonRemoved"
       | "withdrawn",
@@ -175,6 +178,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       correct: "Sửa tên, thư",
       end: "Thôi giữ",
       change: "Sửa",
+      others: (name) => `${name} đang giữ vai trò khác`,
     },
     clusters: {
       title: (year) => `Cụm thi đua năm ${year}`,
@@ -203,6 +207,8 @@ export const registryMessages = defineMessages<RegistryMessages>({
         title: "Đã sửa trong danh bạ",
         next: "Có hiệu lực ngay. Người đó được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
       },
+      renamed: { title: "Đã sửa trong danh bạ", next: "Có hiệu lực ngay. Người đó được báo qua thư." },
+      phone: { title: "Đã lưu trong danh bạ", next: "Có hiệu lực ngay." },
       province: {
         title: "Đã lưu lựa chọn",
         next: "Từ bây giờ, trang và thư ghi tên và số điện thoại như ở cuối trang này.",
@@ -285,7 +291,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       reason: "Lý do",
       reasonHint: "Ví dụ: ông Ký nghỉ hưu từ 01/11. Người được hỏi ý kiến đọc lý do này.",
       proposalConsequence: (approvers) =>
-        `Vai trò này có quyền quyết định hoặc bỏ phiếu, nên việc bàn giao cần người thứ hai đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
+        `Vai trò này có quyền quyết định hoặc bỏ phiếu, nên việc bàn giao cần người thứ hai đồng ý. Gửi đề nghị chưa phải là bàn giao: người đang giữ vai trò vẫn tiếp tục cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}. Người đề nghị và người nhận không trả lời được. Cả người bàn giao lẫn người nhận được báo qua thư, và mọi việc được ghi vào nhật ký vai trò.`,
       propose: "Gửi đề nghị",
       alone: "Không còn ai có thể đồng ý",
       aloneNext: `Vai trò quyết định chỉ chuyển khi có người thứ hai đồng ý, mà ngoài ông/bà và người nhận thì chưa ai có quyền đó. Người do ông/bà ghi vào vai trò thì sau ${seatRules.coolingOffDays} ngày mới trả lời được. Nếu không chờ được, xin nhờ người vận hành hệ thống nạp tệp danh bạ; việc nạp cũng được ghi vào nhật ký vai trò.`,
@@ -352,6 +358,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       correct: "Correct",
       end: "End",
       change: "Change",
+      others: (name) => `Other roles that ${name} holds`,
     },
     clusters: {
       title: (year) => `Clusters of ${year}`,
@@ -380,6 +387,11 @@ export const registryMessages = defineMessages<RegistryMessages>({
         title: "The record was corrected",
         next: "The change takes effect now. The person is notified by email at both the old and the new address.",
       },
+      renamed: {
+        title: "The record was corrected",
+        next: "The change takes effect now. The person is notified by email.",
+      },
+      phone: { title: "The record was saved", next: "The change takes effect now." },
       province: {
         title: "The choice was saved",
         next: "Pages and emails now give the name and number at the bottom of this page.",
@@ -459,7 +471,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       reason: "Reason",
       reasonHint: "For example: Mr Ký retires on 1 November. The people asked to agree will read this.",
       proposalConsequence: (approvers) =>
-        `No one can hand over this role alone, because it decides or votes. Sending the proposal changes nothing yet: the current holder keeps the role until one of the following agrees using an emailed link: ${approvers}. Neither you nor the successor can agree. Both the outgoing and the incoming holder are notified by email, and everything is recorded in the log of roles.`,
+        `No one can hand over this role alone, because it decides or votes. Sending the proposal does not hand the role over: the current holder keeps the role until one of the following agrees using an emailed link: ${approvers}. Neither you nor the successor can agree. Both the outgoing and the incoming holder are notified by email, and everything is recorded in the log of roles.`,
       propose: "Send the proposal",
       alone: "No one is available to agree",
       aloneNext: `A decision-making role is handed over only when a second person agrees, and no one other than you and the successor is eligible. People whom you appointed may answer after ${seatRules.coolingOffDays} days. If you cannot wait, ask the system operator to load a registry file; that is also recorded in the log of roles.`,

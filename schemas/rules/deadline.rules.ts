@@ -8,9 +8,9 @@ import {
 } from "../catalogue/reminder-policy.ts";
 import type { Decision } from "../decision.ts";
 import type { Nomination } from "../nominations/nomination.ts";
-import type { Instant } from "../primitives.ts";
+import type { Instant, LocalDate } from "../primitives.ts";
 import type { Season } from "../registry/registry.ts";
-import { endOfDay } from "../values/dates.ts";
+import { endOfDay, toLocalDate } from "../values/dates.ts";
 import { type DeadlineExtension, isMoreTime, type WaitHistory } from "../values/wait.ts";
 import { dueOfWait, dueAfterWorkingDays, workingDayStart } from "../values/working-days.ts";
 import { lacksPlace } from "./no-place.rules.ts";
@@ -152,14 +152,34 @@ export const objectionDeadline = (since: Instant, now: Instant): DeadlineFacts =
 export const countDueReminders = ({ reminders }: Pick<DeadlineFacts, "reminders">, now: Instant): number =>
   reminders.filter((at) => at <= now).length;
 
-/** Returns whether a nomination's holder has had the last reminder, automatic or sent by hand. */
-export function hasNoReminderLeft(nomination: WaitingNomination, now: Instant): boolean {
+/**
+ * The day from which a seat's reminders count, given each holder's first day. A successor's thus begin afresh, and the
+ * earliest keeps a colleague who stays from getting a fourth. The deadline never follows, or a hand-over would buy time.
+ */
+export const findHeldSince = (firstDays: readonly LocalDate[] = []): LocalDate | undefined => firstDays.toSorted()[0];
+
+/** Leaves out the reminders that went to former holders. */
+export const selectRemindersSince = (times: readonly Instant[] = [], heldSince: LocalDate = ""): Instant[] =>
+  times.filter((at) => toLocalDate(at) >= heldSince);
+
+/** Returns whether the present holders have had their last reminder, automatic or sent by hand. */
+export function hasHadLastReminder(
+  { reminders }: Pick<DeadlineFacts, "reminders">,
+  byHand: readonly Instant[],
+  now: Instant,
+  heldSince: LocalDate | undefined,
+): boolean {
+  const sent = [...reminders.filter((at) => at <= now), ...byHand];
+  return selectRemindersSince(sent, heldSince).length >= maxReminders;
+}
+
+/** Without `heldSince`, it counts the reminders of all who have held the nomination's present step. */
+export function hasNoReminderLeft(nomination: WaitingNomination, now: Instant, heldSince?: LocalDate): boolean {
   const { holder, wait } = nomination;
   const deadline = nominationDeadline(nomination, now);
   // A silent cluster leader remains the holder while the desk's own reminders run.
   if (holder?.role === "cluster-voter" && wait?.passedOn) return true;
-  const automatic = deadline ? countDueReminders(deadline, now) : 0;
-  return automatic + (wait?.remindedAt?.length ?? 0) >= maxReminders;
+  return hasHadLastReminder(deadline ?? { reminders: [] }, wait?.remindedAt ?? [], now, heldSince);
 }
 
 /** Moves a nomination's deadline and records why. The task is then reported as new, even if the date stays the same. */

@@ -10,7 +10,7 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { hasMailFailed } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { listManualReminders } from "#schemas/rules/deadline.rules.ts";
+import { findHeldSince, listManualReminders } from "#schemas/rules/deadline.rules.ts";
 import { loadEligibleSigners, buildSignatureRequestMails } from "../sign/ask-signer.ts";
 import { findSignerReminderRefusal, type SignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { loadDecision } from "./find-decision.ts";
@@ -51,10 +51,13 @@ export async function remindSigner(
   const { version } = decision;
   if (form.get("form") !== String(version)) return redirectWith("changed");
   const now = deps.clock.now();
-  const signers = (await loadEligibleSigners(deps, decision)).eligible.map(({ person }) => person.id);
+  const { eligible } = await loadEligibleSigners(deps, decision);
+  const signers = eligible.map(({ person }) => person.id);
+  const heldSince = findHeldSince(eligible.map(({ role }) => role.from));
   const hasFailedMail = await loadHasFailedMail(deps, decision, signers);
   const isBlocked = await hasBlockedAwardee(deps, decision);
-  const refusal = findSignerReminderRefusal(decision, { hasSigner: signers.length > 0, hasFailedMail, isBlocked }, now);
+  const signer = { hasSigner: signers.length > 0, heldSince, hasFailedMail, isBlocked };
+  const refusal = findSignerReminderRefusal(decision, signer, now);
   if (refusal) return redirectWith(refusal);
   const mails = await buildSignatureRequestMails(deps, decision, true, `m${version}`);
   // A reminder that replaces a failed one does not count again.

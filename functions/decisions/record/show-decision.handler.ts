@@ -9,8 +9,8 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
-import type { Id } from "#schemas/primitives.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
+import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { decisionLegalStatus, isMiniatureFaithful } from "../archive/legal-status.rules.ts";
 import { loadPrizeDeductions } from "../awardees/load-prize-deductions.ts";
@@ -64,7 +64,6 @@ export async function showDecision(
   const currentIds = new Set(current.awardees.map(({ nominationId }) => nominationId));
   const isBlocked = await hasBlockedAwardee(deps, decision);
 
-  const signerIds = eligible.map(({ person }) => person.id);
   return htmlReply(pageContext, DecisionPage, {
     decision: current,
     paper: await composePaper(deps, current, eligible[0], pageContext.mock),
@@ -80,7 +79,7 @@ export async function showDecision(
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),
     signer: eligible[0]?.person.name,
-    ...(await loadMailStatus(deps, decision, mails, { signerIds, isBlocked })),
+    ...(await loadMailStatus(deps, decision, mails, { eligible, isBlocked })),
     hasStandIn: eligible.some(({ role }) => isStandInAwaited(role, decision, deps.clock.now())),
     conflictingNames: decision.state === "waiting" ? conflictingNames : [],
     mayCancel: !(viewer && (await findOwnAmendedCase(deps, decision, viewer))),
@@ -123,15 +122,17 @@ async function loadMailStatus(
   { clock, mailRecords }: ShowDecisionDeps,
   decision: Decision,
   mails: MailRecords,
-  { signerIds, isBlocked }: { readonly signerIds: readonly Id[]; readonly isBlocked: boolean },
+  { eligible, isBlocked }: { readonly eligible: readonly SeatHolder[]; readonly isBlocked: boolean },
 ) {
   const now = clock.now();
+  const signerIds = eligible.map(({ person }) => person.id);
   // While the signature is pending, failed emails to former seat holders are irrelevant.
   const unreached = findUnreachedRecipients(mails, now).filter(
     ({ personId }) => decision.state !== "waiting" || signerIds.includes(personId),
   );
   const hasFailedMail = unreached.some(({ mail }) => mail !== "waiting");
-  const signer = { hasSigner: signerIds.length > 0, hasFailedMail, isBlocked };
+  const heldSince = findHeldSince(eligible.map(({ role }) => role.from));
+  const signer = { hasSigner: signerIds.length > 0, heldSince, hasFailedMail, isBlocked };
   const refusal = findSignerReminderRefusal(decision, signer, now);
   if (refusal !== "enough") return { unreached, reminderRefusal: refusal };
 

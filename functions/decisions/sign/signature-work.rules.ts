@@ -3,12 +3,12 @@ import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { findDecisionStep } from "#functions/nominations/turn/decision-step.rules.ts";
 import { aboutInterruption, describeBlockedDecision } from "#functions/nominations/turn/interruption.rules.ts";
 import { findStageTurn } from "#functions/nominations/turn/turn.rules.ts";
-import { maxReminders, standInWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
+import { standInWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "#schemas/decision.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { countDueReminders, listManualReminders, signatureDeadline } from "#schemas/rules/deadline.rules.ts";
+import { hasHadLastReminder, listManualReminders, signatureDeadline } from "#schemas/rules/deadline.rules.ts";
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import {
@@ -87,13 +87,18 @@ export const blockedDecisionWork = (decision: Decision): Obligation<"blockedDeci
 
 export type SignerReminderRefusal = ReminderRefusal | "onHold";
 
+type SignerFacts = Readonly<Record<"hasFailedMail" | "hasSigner" | "isBlocked", boolean>> & {
+  /** The earliest first day of those who may sign. */
+  readonly heldSince: LocalDate | undefined;
+};
+
 /**
  * Says why the desk cannot remind the signer now. The pages that offer the button and its handler all ask here. After a
  * bounce a second reminder may go the same day, since the address may be corrected. So may one after an email expired.
  */
 export function findSignerReminderRefusal(
   decision: Decision,
-  { hasSigner, hasFailedMail, isBlocked }: Readonly<Record<"hasFailedMail" | "hasSigner" | "isBlocked", boolean>>,
+  { hasSigner, heldSince, hasFailedMail, isBlocked }: SignerFacts,
   now: Instant,
 ): SignerReminderRefusal | undefined {
   if (decision.state !== "waiting") return "changed";
@@ -103,6 +108,6 @@ export function findSignerReminderRefusal(
   const byHand = listManualReminders(decision);
   if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasFailedMail ? undefined : "before";
 
-  const automatic = countDueReminders(signatureDeadline(decision, now), now);
-  return automatic + byHand.length >= maxReminders && !hasFailedMail ? "enough" : undefined;
+  const isSpent = hasHadLastReminder(signatureDeadline(decision, now), byHand, now, heldSince);
+  return isSpent && !hasFailedMail ? "enough" : undefined;
 }

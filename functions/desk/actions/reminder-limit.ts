@@ -26,22 +26,23 @@ export async function applyReminderLimit(
     const head = await findQueueHead(deps, one);
     return [one, ...(head && head.id !== one.id ? await deps.nominations.findMany([head.id]) : [])];
   });
-  const isSpent = (group: readonly Nomination[]) => group.some((one) => !mayRemindAgain(one, now));
-  const expiredIds = await loadIdsWithExpiredMail(deps, groups.filter(isSpent).flat(), undelivered);
-  const allowed = groups.filter((group) => !isSpent(group) || group.some(({ id }) => expiredIds.has(id)));
+
+  // The holders are read only if the step's reminders are used up, because they may have gone to a predecessor.
+  const doubtful = groups.filter((group) => group.some((one) => hasNoReminderLeft(one, now)));
+  const waits = doubtful.length > 0 ? await loadWaits(deps, listOnce(doubtful), { undelivered }) : [];
+  const waitsById = new Map(waits.map((wait) => [wait.nomination.id, wait]));
+
+  const isAllowed = (group: readonly Nomination[]) => {
+    const own = group.flatMap(({ id }) => waitsById.get(id) ?? []);
+    const hasReminderLeft = own.every(({ nomination, heldSince }) => mayRemindAgain(nomination, now, heldSince));
+    return hasReminderLeft || own.some(({ unreached }) => hasExpiredMail(unreached));
+  };
   return {
-    allowed: [...new Map(allowed.flat().map((one) => [one.id, one])).values()],
-    hasReachedLimit: groups.flat().some((one) => hasNoReminderLeft(one, now)),
+    allowed: listOnce(groups.filter(isAllowed)),
+    hasReachedLimit: waits.some(({ nomination, heldSince }) => hasNoReminderLeft(nomination, now, heldSince)),
   };
 }
 
-async function loadIdsWithExpiredMail(
-  deps: WaitDeps,
-  nominations: readonly Nomination[],
-  undelivered: UndeliveredMails,
-): Promise<Set<string>> {
-  if (nominations.length === 0 || undelivered.size === 0) return new Set();
-
-  const waits = await loadWaits(deps, nominations, { undelivered });
-  return new Set(waits.filter(({ unreached }) => hasExpiredMail(unreached)).map(({ nomination }) => nomination.id));
-}
+const listOnce = (groups: readonly (readonly Nomination[])[]): Nomination[] => [
+  ...new Map(groups.flat().map((one) => [one.id, one])).values(),
+];

@@ -7,6 +7,7 @@ import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { describeRowProblems, stageTitle, describeDossier } from "./desk-row.rules.ts";
@@ -66,7 +67,7 @@ type CellProps = { readonly row: DeskRow };
 function DueCell({
   row: {
     nomination,
-    wait: { turn },
+    wait: { turn, heldSince },
     overdue,
     daysLeft,
   },
@@ -75,7 +76,9 @@ function DueCell({
   const messages = deskMessages[language];
   if (!turn?.deadline) return null;
 
-  const remindedAt = turn.interruption ? undefined : nomination.wait?.remindedAt?.at(-1);
+  const remindedAt = turn.interruption
+    ? undefined
+    : selectRemindersSince(nomination.wait?.remindedAt, heldSince).at(-1);
   return (
     <>
       <span class="on-phone">{messages.columns.due} </span>

@@ -16,7 +16,7 @@ import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
-import type { Season } from "#schemas/registry/registry.ts";
+import type { PersonRole, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { bulkUrl } from "../actions/bulk-action.rules.ts";
@@ -48,6 +48,8 @@ type Props = HolderListProps & {
   readonly isNamed: boolean;
   /** All of the board's counters, whatever the filter. */
   readonly counts: readonly HeldCount[];
+  /** Today's terms in all roles but the officers'. */
+  readonly terms: readonly PersonRole[];
   /** The cursor of further recorded stalls. */
   readonly nextStalls: string | undefined;
   /** Late work other than a stage. */
@@ -90,11 +92,11 @@ export function DeskPage(props: Props) {
   );
 }
 
-function BoardHead({ rows, counts, filter, now }: Props) {
+function BoardHead({ rows, counts, terms, filter, now }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = deskMessages[language];
-  const toRemind = countHoldersToRemind(counts, now);
+  const toRemind = countHoldersToRemind(counts, terms, now);
   const hasSheet = rows.length > 0;
   // Only national seasons have a forecast.
   const hasForecast = !pageContext.ownAlliance;

@@ -83,6 +83,7 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
     ...board,
     now,
     counts,
+    terms: surroundings.seats,
     filter,
     seasons: surroundings.seasons,
     sessions: lists.sessions,

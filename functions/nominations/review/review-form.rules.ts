@@ -53,7 +53,7 @@ const approvalFields = (language: Language, reviewed: Reviewed): Fields =>
     ? { score: scoreField(language, reviewed.nomination.award) }
     : pointsFields(language, scoredLines(reviewed), "appraised");
 
-/** A box and a reason per part. A reason counts without its box, but a ticked box needs a reason. */
+/** A box and a reason per part. A ticked box needs a reason. */
 function returnFields(language: Language, { nomination }: Reviewed): Fields {
   const { returnDossier, errors } = reviewMessages[language];
   return Object.fromEntries(
@@ -111,8 +111,30 @@ function reviewForm(language: Language, reviewed: Reviewed) {
     );
   return defineForm(language, fields, (values) => ({
     ...checkReasons(language, values, scoredLines(reviewed), "appraised"),
+    ...checkUntickedReasons(language, values, reviewed),
     "fix-text": values["answer"] === "return" && returnsNothing(values) && errors["nothing-returned"],
   }));
+}
+
+/**
+ * A reviewer who has unticked a box may not mean its reason to reach the unit. Old browsers show every field, so
+ * reasons without any ticked box are accepted.
+ */
+function checkUntickedReasons(
+  language: Language,
+  values: FormValues,
+  { nomination }: Reviewed,
+): Record<string, string> {
+  const parts = listReturnableParts(nomination.award);
+  const unticked = parts.filter((part) => values[`fix-${part}`] !== true);
+  if (unticked.length === parts.length) return {};
+
+  const explain = reviewMessages[language].errors["reason-unticked"];
+  return Object.fromEntries(
+    unticked
+      .filter((part) => typeof values[`why-${part}`] === "string")
+      .map((part) => [`why-${part}`, explain(returnPartTitle(part, language))]),
+  );
 }
 
 /** The review form with no answer chosen. The appraiser's points start from the latest ones. */

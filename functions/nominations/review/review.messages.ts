@@ -56,6 +56,7 @@ export const reviewMessages = defineMessages({
       score: "Điểm thẩm định phải là số nguyên từ 0 đến 100, ví dụ: 87",
       "nothing-returned": "Đánh dấu ít nhất một mục cần bổ sung",
       "reason-missing": (part: string) => `Ghi điều cần bổ sung ở “${part}”`,
+      "reason-unticked": (part: string) => `Đánh dấu mục “${part}”, hoặc xóa điều đã ghi ở đó`,
       "reject-reason": "Ghi lý do không đồng ý; đơn vị đề nghị sẽ đọc lý do này",
     },
     recorded: {
@@ -147,6 +148,7 @@ export const reviewMessages = defineMessages({
       score: "The appraised score must be a whole number from 0 to 100, for example 87",
       "nothing-returned": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,
+      "reason-unticked": (part: string) => `Tick “${part}”, or delete what is written there`,
       "reject-reason": "Give the reason for refusing; the nominating unit will read it",
     },
     recorded: {

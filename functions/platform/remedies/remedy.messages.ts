@@ -10,7 +10,7 @@ export const remedyMessages = defineMessages({
       appointed: ["Đã ghi vai trò", "Người đó được báo qua thư, và đăng nhập được ngay."],
       held: ["Người này đã giữ vai trò từ trước", "Không có vai trò nào được ghi thêm."],
       corrected: ["Đã sửa trong danh bạ", "Nếu địa chỉ thư đã đổi, việc đang chờ được gửi tới địa chỉ mới."],
-      proposed: ["Đã gửi đề nghị", "Thay đổi chỉ có hiệu lực khi người thứ hai đồng ý."],
+      proposed: ["Đã gửi đề nghị", "Điều được đề nghị chỉ có hiệu lực khi người thứ hai đồng ý."],
       proposalWithdrawn: ["Đã rút đề nghị chờ người thứ hai", "Không ai phải trả lời đề nghị đó nữa."],
       standIn: ["Đã cử người làm thay", "Người đó nhận việc từ ngày đầu làm thay."],
       reassigned: [
@@ -51,7 +51,7 @@ export const remedyMessages = defineMessages({
       appointed: ["The role was recorded", "The person is told by email, and can sign in at once."],
       held: ["This person already held the role", "No role was added."],
       corrected: ["The record was corrected", "If the address has changed, the waiting work is sent to the new one."],
-      proposed: ["The proposal was sent", "The change takes effect only once a second person agrees."],
+      proposed: ["The proposal was sent", "What is proposed takes effect only once a second person agrees."],
       proposalWithdrawn: ["The proposal was withdrawn", "Nobody has to answer it any more."],
       standIn: ["The stand-in was named", "They get the work from their first day."],
       reassigned: [

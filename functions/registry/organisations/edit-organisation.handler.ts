@@ -13,7 +13,8 @@ import { locateUnitDossiers } from "#functions/work/located/load-located.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { requireManagedOrganisation, loadManagedProvinces } from "./managed-provinces.ts";
+import { loadLeaversRoles } from "../seats/other-roles/load-other-roles.ts";
+import { isManagedOrganisation, requireManagedOrganisation, loadManagedProvinces } from "./managed-provinces.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
 import { isEditableOrganisation, organisationForm } from "./organisation.rules.ts";
 import { renameAlliance } from "./rename-alliance.ts";
@@ -48,6 +49,7 @@ async function serveOrganisation(deps: EditOrganisationDeps, request: Organisati
     pledgeYears: await loadPledgeYears(deps, request, existing),
     existing,
     people,
+    otherRoles: await loadLeaversRoles(deps, request.query, (one) => isManagedOrganisation(provinces, viewer, one)),
     dossiers: dossiers && { ...dossiers, now: deps.clock.now() },
   };
   const notice = readNotice(request);

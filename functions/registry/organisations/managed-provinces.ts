@@ -59,11 +59,13 @@ export function requireManagedOrganisation(
   viewer: Viewer,
   found: Organisation | undefined,
 ): Organisation {
-  const canManage = found && (findDeskSeat(viewer) !== undefined || provinces.includes(found.province));
-  if (!canManage || !isListedOrganisation(found))
+  if (!found || !isManagedOrganisation(provinces, viewer, found))
     throw new NotFound("Organisation was not found among those that the viewer manages");
   return found;
 }
+
+export const isManagedOrganisation = (provinces: readonly string[], viewer: Viewer, one: Organisation): boolean =>
+  isListedOrganisation(one) && (findDeskSeat(viewer) !== undefined || provinces.includes(one.province));
 
 /** Returns the actor to record in the seat log for a viewer who manages the registry. */
 export function managerActor(viewer: Viewer): Actor {

@@ -22,6 +22,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
+import { type OtherRoles, OtherRolesSection } from "../seats/other-roles/other-roles.page.tsx";
 import { describeTermLimit } from "../seats/term.messages.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
 import type { DuplicateUnit } from "./duplicate-unit.rules.ts";
@@ -33,6 +34,8 @@ type Props = {
   readonly existing: Organisation | undefined;
   /** Its current role holders. */
   readonly people: readonly SeatHolder[];
+  /** Those of an officer whose role here has just ended. */
+  readonly otherRoles?: OtherRoles | undefined;
   readonly dossiers?:
     | {
         readonly items: readonly LocatedDossier[];
@@ -70,6 +73,7 @@ export function OrganisationPage(props: Props) {
         lead={existing ? existing.until && messages.ended(formatShortDate(existing.until)) : messages.newLead}
         actions={existing ? listActions(existing, props.pledgeYears) : []}
       />
+      <OtherRolesSection other={props.otherRoles} />
       {existing && <RoleHoldersSection {...props} existing={existing} />}
       {dossiers?.items[0] && (
         <section aria-labelledby="dossiers">

@@ -15,6 +15,7 @@ import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts"
 import type { Person, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import type { OpenVote } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { findMostGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
@@ -28,6 +29,7 @@ import { correctPersonMessages } from "./correct.messages.ts";
 import { CorrectPersonPage } from "./correct.page.tsx";
 import { correctionForm } from "./correct.rules.ts";
 import { wouldLoseSecondPerson } from "./last-second-person.ts";
+import type { PersonCorrection } from "./people.mails.ts";
 
 const dependencies = [
   providers.clock,
@@ -144,15 +146,20 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
           if (phoneChange) await registry.savePhone(id, phone);
           await refreshCorrectedWork(deps, correction);
         }
-        return chooseNextPath(request, seats);
+        return chooseNextPath(request, seats, nameCorrection(correction));
       },
     });
   });
 }
 
-function chooseNextPath({ pageContext, viewer }: SignedInRequest, seats: readonly PersonRole[]): string {
+function nameCorrection({ was, now }: PersonCorrection): "corrected" | "phone" | "renamed" {
+  if (!isSameAddress(was.email, now.email)) return "corrected";
+  return was.name === now.name && was.email === now.email ? "phone" : "renamed";
+}
+
+function chooseNextPath({ pageContext, viewer }: SignedInRequest, seats: readonly PersonRole[], said: string): string {
   const registryPath = findDeskSeat(viewer)
-    ? `${routes.registry()}?said=corrected`
+    ? `${routes.registry()}?said=${said}`
     : `${routes.registryOrganisation(seats[0]?.organisationId ?? "")}?said=kept`;
   return findRemedyReturn(pageContext, "corrected") ?? registryPath;
 }

@@ -25,10 +25,10 @@ export const correctPersonMessages = defineMessages({
     firstName: "Ghi họ tên lần đầu",
     reasonHint: "Ví dụ: ghi sai tên miền; đổi hộp thư cơ quan. Lý do được ghi vào nhật ký.",
     consequence:
-      "Có hiệu lực ngay. Cả địa chỉ cũ và địa chỉ mới được báo. Đường dẫn đã gửi đến địa chỉ cũ không còn dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
+      "Có hiệu lực ngay. Đổi tên thì người đó được báo qua thư. Đổi địa chỉ thì cả địa chỉ cũ và địa chỉ mới được báo, và đường dẫn đã gửi đến địa chỉ cũ không còn dùng được; đường dẫn mới được gửi cho những việc đang chờ.",
     leaverConsequence: "Người này đã để lại hộp thư cho người kế nhiệm. Địa chỉ riêng ghi ở đây có hiệu lực ngay.",
     proposalConsequence: (approvers: string) =>
-      `Người này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Khi ông/bà gửi đề nghị, chưa có gì thay đổi cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
+      `Người này quyết định hoặc bỏ phiếu, nên cần thêm một người đồng ý. Khi ông/bà gửi đề nghị, tên và địa chỉ thư chưa đổi, cho đến khi một trong những người sau đồng ý qua đường dẫn trong thư: ${approvers}.`,
     noSecondPerson: "Đổi địa chỉ thư thì tỉnh không còn người thứ hai để xác nhận",
     noSecondPersonNext: (days: number) =>
       `Ông/bà sẽ không được xác nhận giấy khen, khen thưởng và biên bản họp do người này ghi trong ${days} ngày tới, và hiện không có ai khác làm thay. Hãy ghi thêm một người thẩm định ở trang đơn vị, trước hoặc sau khi đổi. Sửa tên, số điện thoại thì không ảnh hưởng.`,
@@ -60,10 +60,10 @@ export const correctPersonMessages = defineMessages({
     firstName: "Name entered for the first time",
     reasonHint: "For example: wrong domain; the office has a new mailbox. This is recorded in the log.",
     consequence:
-      "The change takes effect immediately. Both the old and the new address are notified. Links sent to the old address stop working; new ones are sent for all pending work.",
+      "The change takes effect immediately. The person is emailed about a new name. If the address changes, both the old and the new one are notified. Links sent to the old address stop working; new ones are sent for all pending work.",
     leaverConsequence: "This person left the mailbox to a successor. A personal address takes effect immediately.",
     proposalConsequence: (approvers: string) =>
-      `This person decides or votes, so a second person must agree. Nothing changes until one of the following agrees using an emailed link: ${approvers}.`,
+      `This person decides or votes, so a second person must agree. The name and the address stay until one of the following agrees using an emailed link: ${approvers}.`,
     noSecondPerson: "A new address leaves the province without a second person",
     noSecondPersonNext: (days) =>
       `You may not confirm the commendations, awards and meeting records that this person enters in the next ${withCount(days, "day")}, and nobody else can. Appoint another reviewer on the unit’s page, before or after the change. A new name or phone number has no such effect.`,

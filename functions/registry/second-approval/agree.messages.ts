@@ -6,7 +6,7 @@ export const approvalMessages = defineMessages({
     holder: {
       title: "Thay người giữ vai trò quyết định",
       lead: (by: string, until: string) =>
-        `${by} đề nghị thay đổi dưới đây và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị thay đổi dưới đây và cần một người thứ hai đồng ý, hạn ${until}. Đề nghị này chưa có hiệu lực.`,
       consequence:
         "Nếu ông/bà đồng ý, người nhận giữ vai trò ngay hôm nay, với mọi việc đang chờ; cả hai người được báo qua thư. Nếu không đồng ý, người đang giữ vai trò vẫn tiếp tục. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý thay người",
@@ -18,7 +18,7 @@ export const approvalMessages = defineMessages({
     added: {
       title: "Thêm người giữ vai trò quyết định",
       lead: (by: string, until: string) =>
-        `${by} đề nghị giao vai trò dưới đây cho thêm một người và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị giao vai trò dưới đây cho thêm một người và cần một người thứ hai đồng ý, hạn ${until}. Đề nghị này chưa có hiệu lực.`,
       consequence:
         "Nếu ông/bà đồng ý, người nhận giữ vai trò từ ngày ghi ở trên và được báo qua thư; những người đang giữ vai trò này vẫn tiếp tục. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý thêm người",
@@ -30,7 +30,7 @@ export const approvalMessages = defineMessages({
     ended: {
       title: "Thôi giữ vai trò",
       lead: (by: string, until: string) =>
-        `${by} đề nghị ghi rằng người dưới đây thôi giữ vai trò và chưa có ai thay, và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị ghi rằng người dưới đây thôi giữ vai trò và chưa có ai thay, và cần một người thứ hai đồng ý, hạn ${until}. Đề nghị này chưa có hiệu lực.`,
       consequence:
         "Nếu ông/bà đồng ý, sau ngày đã ghi người đó không ký, không bỏ phiếu được bằng vai trò này nữa, và được báo qua thư. Nếu không đồng ý, người đó vẫn giữ vai trò. Câu trả lời đầu tiên được ghi và không đổi được.",
       agree: "Đồng ý",
@@ -55,7 +55,7 @@ export const approvalMessages = defineMessages({
     record: {
       title: "Sửa tên, địa chỉ thư của người giữ vai trò",
       lead: (by: string, until: string) =>
-        `${by} đề nghị sửa thông tin dưới đây và cần một người thứ hai đồng ý, hạn ${until}. Chưa có gì thay đổi.`,
+        `${by} đề nghị sửa thông tin dưới đây và cần một người thứ hai đồng ý, hạn ${until}. Đề nghị này chưa có hiệu lực.`,
       consequence:
         "Nếu ông/bà đồng ý, từ nay thư và mã đăng nhập đến địa chỉ mới. Ai đọc được địa chỉ đó thì ký và bỏ phiếu được, nên xin hỏi chính người được sửa qua điện thoại.",
       agree: "Đồng ý sửa",
@@ -63,7 +63,7 @@ export const approvalMessages = defineMessages({
       to: "Sửa thành",
       agreed: {
         title: "Đã đồng ý: thông tin đã được sửa",
-        detail: "Người đó được báo qua thư, ở cả địa chỉ cũ và địa chỉ mới.",
+        detail: "Người đó được báo qua thư. Nếu địa chỉ thư đã đổi, địa chỉ cũ cũng được báo.",
       },
     },
     merger: {
@@ -194,11 +194,11 @@ export const approvalMessages = defineMessages({
       waiting: { title: "Đang chờ", detail: "Chưa có ai trả lời." },
       refused: {
         title: "Không được đồng ý",
-        detail: "Người đang giữ vai trò vẫn tiếp tục; không có gì thay đổi.",
+        detail: "Đề nghị này không được thực hiện.",
       },
       lapsed: {
         title: "Đề nghị đã hết hạn",
-        detail: "Không ai trả lời trước hạn, nên không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới.",
+        detail: "Không ai trả lời trước hạn, nên đề nghị này không được thực hiện. Nếu vẫn cần, xin gửi đề nghị mới.",
       },
       overtaken: {
         title: "Đề nghị không còn hiệu lực",
@@ -206,11 +206,12 @@ export const approvalMessages = defineMessages({
           "Người được thay đã thôi vai trò này hoặc chỉ làm thay, hoặc liên minh đã sáp nhập, nên không còn gì để đồng ý.",
       },
     },
-    withdrawn: { title: "Đề nghị đã được rút", detail: "Đề nghị đã được rút lại; không có gì thay đổi." },
+    withdrawn: { title: "Đề nghị đã được rút", detail: "Đề nghị này đã được rút lại, nên không được thực hiện." },
     own: {
       approvers: (names: string) => `Những người trả lời được: ${names}.`,
       lead: (until: string) => `Đề nghị của ông/bà đã được gửi và đang chờ người thứ hai đồng ý, hạn ${until}.`,
       withdraw: "Rút đề nghị",
+      others: (name: string) => `Đề nghị khác của ông/bà về ${name} vẫn đang chờ`,
     },
     renewed: "Không ai trả lời trong hạn đầu, nên đề nghị được gửi lại một lần và hỏi thêm người.",
     changed: {
@@ -221,7 +222,7 @@ export const approvalMessages = defineMessages({
     lastAdministrator: {
       title: "Không thể đồng ý: sẽ không còn quản trị",
       detail:
-        "Nếu người này thôi giữ vai trò, sẽ có ngày không còn ai quản trị hệ thống. Cần ghi thêm một quản trị trước. Chưa có gì thay đổi.",
+        "Nếu người này thôi giữ vai trò, sẽ có ngày không còn ai quản trị hệ thống. Cần ghi thêm một quản trị trước.",
     },
     duringVote: {
       title: "Người này là thành viên của một phiên bỏ phiếu",
@@ -239,7 +240,7 @@ export const approvalMessages = defineMessages({
     holder: {
       title: "New holder for a decision-making role",
       lead: (by: string, until: string) =>
-        `${by} proposes the change below. A second person must agree before ${until}. Nothing has changed yet.`,
+        `${by} proposes the change below. A second person must agree before ${until}. This proposal is not yet in effect.`,
       consequence:
         "If you agree, the successor holds the role from today and takes over its pending work; both people are notified by email. If you do not, the current holder continues. The first answer is recorded and is final.",
       agree: "Agree to the change",
@@ -251,7 +252,7 @@ export const approvalMessages = defineMessages({
     added: {
       title: "Additional holder for a decision-making role",
       lead: (by: string, until: string) =>
-        `${by} proposes giving the role below to an additional person. A second person must agree before ${until}. Nothing has changed yet.`,
+        `${by} proposes giving the role below to an additional person. A second person must agree before ${until}. This proposal is not yet in effect.`,
       consequence:
         "If you agree, this person holds the role from the day shown above and is notified by email; the current holders continue. The first answer is recorded and is final.",
       agree: "Agree to the additional holder",
@@ -263,7 +264,7 @@ export const approvalMessages = defineMessages({
     ended: {
       title: "End a role",
       lead: (by: string, until: string) =>
-        `${by} proposes that the person below leave the role without a successor. A second person must agree before ${until}. Nothing has changed yet.`,
+        `${by} proposes that the person below leave the role without a successor. A second person must agree before ${until}. This proposal is not yet in effect.`,
       consequence:
         "If you agree, this person can no longer sign or vote in the role after that day, and is notified by email. If you do not, the person continues. The first answer is recorded and is final.",
       agree: "Agree",
@@ -288,7 +289,7 @@ export const approvalMessages = defineMessages({
     record: {
       title: "Correct a role holder’s name or email address",
       lead: (by: string, until: string) =>
-        `${by} proposes the correction below. A second person must agree before ${until}. Nothing has changed yet.`,
+        `${by} proposes the correction below. A second person must agree before ${until}. This proposal is not yet in effect.`,
       consequence:
         "If you agree, emails and sign-in codes go to the new address from now on. Anyone who can read that mailbox can sign and vote, so please check with the person by phone.",
       agree: "Agree to the correction",
@@ -296,7 +297,7 @@ export const approvalMessages = defineMessages({
       to: "Corrected to",
       agreed: {
         title: "Agreed: the record was corrected",
-        detail: "The person is notified by email at both the old and the new address.",
+        detail: "The person is notified by email. If the address has changed, so is the old one.",
       },
     },
     merger: {
@@ -423,11 +424,12 @@ export const approvalMessages = defineMessages({
       waiting: { title: "Waiting", detail: "No one has answered yet." },
       refused: {
         title: "Not agreed",
-        detail: "The current holder continues; nothing has changed.",
+        detail: "This proposal is not carried out.",
       },
       lapsed: {
         title: "The proposal has lapsed",
-        detail: "No one answered in time, so nothing has changed. If it is still needed, propose it again.",
+        detail:
+          "No one answered in time, so this proposal is not carried out. If it is still needed, propose it again.",
       },
       overtaken: {
         title: "The proposal is void",
@@ -437,12 +439,13 @@ export const approvalMessages = defineMessages({
     },
     withdrawn: {
       title: "The proposal was withdrawn",
-      detail: "It was withdrawn before any answer; nothing has changed.",
+      detail: "It was withdrawn before any answer, so it is not carried out.",
     },
     own: {
       approvers: (names: string) => `These people may answer: ${names}.`,
       lead: (until: string) => `Your proposal was sent. A second person must agree before ${until}.`,
       withdraw: "Withdraw the proposal",
+      others: (name: string) => `Your other proposals for ${name} still wait`,
     },
     renewed: "No one answered in time, so the proposal was renewed once and more people are asked.",
     changed: {
@@ -453,7 +456,7 @@ export const approvalMessages = defineMessages({
     lastAdministrator: {
       title: "This cannot be approved: no administrator would remain",
       detail:
-        "Ending this role would leave a day without an administrator. Another administrator must be appointed first. Nothing has changed.",
+        "Ending this role would leave a day without an administrator. Another administrator must be appointed first.",
     },
     duringVote: {
       title: "This person is a member of a voting session",

@@ -50,7 +50,7 @@ export function proposalLapsedMail(proposal: Proposal, to: Person, publicUrl: st
         "Đề nghị chưa ai trả lời, đã gửi lại",
         `Đề nghị đã được gửi lại, hạn ${formatDateTime(proposal.expires, "vi")}, đến: ${asked.join(", ")}. Nếu không cần nữa, ông/bà có thể rút đề nghị.`,
       ]
-    : ["lapsed", "Đề nghị đã hết hạn", "Không có gì thay đổi. Nếu vẫn cần, xin gửi đề nghị mới."];
+    : ["lapsed", "Đề nghị đã hết hạn", "Đề nghị này không được thực hiện. Nếu vẫn cần, xin gửi đề nghị mới."];
   return buildRoleMail("proposal-news", `proposal-${id}-${proposal.id}`, to, `${subject}: ${titleOf(proposal)}`, [
     paragraph(`Đề nghị dưới đây của ông/bà không được trả lời trước hạn. ${outcome}`),
     factsOf(proposal),

@@ -8,6 +8,7 @@ import {
   PasskeyRejectedNotice,
 } from "#functions/platform/components/forms/passkey-fields.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
@@ -16,10 +17,12 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { ProposalState } from "#functions/who-may-act/second-approval.rules.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { changeKind } from "#schemas/rules/registry/proposal-kinds.rules.ts";
 import { normaliseMailbox } from "#schemas/rules/registry/same-person.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { registryMessages } from "../registry.messages.ts";
+import { type OtherRoles, OtherRolesSection } from "../seats/other-roles/other-roles.page.tsx";
 import { SimulationResults } from "../vote-regulations/rule-simulation.page.tsx";
 import type { RuleSimulation } from "../vote-regulations/rule-simulation.rules.ts";
 import { approvalMessages } from "./agree.messages.ts";
@@ -38,6 +41,9 @@ type Props = ProposalView & {
   readonly isOwn?: boolean;
   /** The names of those who may answer, for a viewer who may withdraw. */
   readonly approvers?: readonly string[];
+  /** For the same viewer: her open proposals of this person for other roles, and the roles that the person holds. */
+  readonly siblings?: readonly Proposal[];
+  readonly otherRoles?: OtherRoles | undefined;
 };
 
 /** Renders a registry proposal with the form to approve or reject it, or its outcome once it is no longer pending. */
@@ -72,9 +78,10 @@ function OutcomePage(props: Props & { readonly state: Exclude<ProposalState, "wa
         {answer && state !== "withdrawn" && (
           <p>{messages.answered(answer.by.name, formatDateTime(answer.at, language))}</p>
         )}
-        <p>{messages.done}</p>
+        {!props.siblings?.[0] && !props.otherRoles && <p>{messages.done}</p>}
       </Notice>
       <ProposalDetails {...props} />
+      <RelatedRoles {...props} />
     </Layout>
   );
 }
@@ -93,7 +100,26 @@ function OwnProposalPage(props: Props) {
       {approvers.length > 0 && <p>{messages.own.approvers(approvers.join("; "))}</p>}
       <OpenVoteNotice proposal={proposal} />
       <ConfirmStep action={pagePathname(pageContext)} kind="secondary" submitLabel={messages.own.withdraw} />
+      <RelatedRoles {...props} />
     </Layout>
+  );
+}
+
+function RelatedRoles({ proposal, siblings = [], otherRoles }: Props) {
+  const { language } = usePageContext();
+  const { roleNames } = registryMessages[language];
+  const links = siblings.map(({ id, seat }) => ({ href: routes.registryProposal(id), title: roleNames[seat.role] }));
+
+  return (
+    <>
+      {links.length > 0 && (
+        <section aria-labelledby="other-proposals">
+          <h2 id="other-proposals">{approvalMessages[language].own.others(proposal.to.name)}</h2>
+          <LinkList items={links} />
+        </section>
+      )}
+      <OtherRolesSection other={otherRoles} />
+    </>
   );
 }
 

@@ -1,20 +1,25 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { actorFromSeat, findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { findRemedyReturn } from "#functions/platform/remedies/remedy-return.rules.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
+import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { changeKind } from "#schemas/rules/registry/proposal-kinds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { loadRolesBesideProposal } from "../seats/other-roles/load-other-roles.ts";
 import { findWithdrawalSeat } from "./find-withdrawal-seat.ts";
 import { notifyOfResult } from "./notify-of-result.ts";
-import { loadProposalState } from "./proposal-state.ts";
+import { filterOpenProposals, loadProposalState } from "./proposal-state.ts";
 import { ProposalPage } from "./proposal.page.tsx";
 import { proposalLogFacts } from "./propose-change.ts";
 import { settleAwardRefusal } from "./settle-award-refusal.ts";
+import { isSiblingProposal } from "./sibling-proposals.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -53,7 +58,8 @@ export function withdrawProposal(
       // A refusal's approvers depend on its dossier, whose page names them.
       const asked = state === "waiting" && !proposal.refuses ? await findSecondApprovers(deps, proposal) : [];
       const approvers = asked.map(({ person }) => person.name);
-      return htmlReply(pageContext, ProposalPage, { proposal, state, ...facts, approvers, isOwn: true }, status);
+      const pageProps = { proposal, state, ...facts, approvers, ...(await loadRelated(deps, viewer, proposal)) };
+      return htmlReply(pageContext, ProposalPage, { ...pageProps, isOwn: true }, status);
     }
 
     const by = { personId: viewer.person.id, name: viewer.person.name };
@@ -67,6 +73,16 @@ export function withdrawProposal(
     await notifyOfResult(deps, withdrawn);
     return seeOther(findRemedyReturn(pageContext, "proposalWithdrawn") ?? routes.registryProposal(proposal.id));
   });
+}
+
+/** Loads what withdrawing a proposal leaves in place: the person's other roles, and those proposed with it. */
+async function loadRelated(deps: DepsFrom<typeof dependencies>, viewer: Viewer, proposal: Proposal) {
+  const [otherRoles, pending] = await Promise.all([
+    findDeskSeat(viewer) && loadRolesBesideProposal(deps, proposal),
+    changeKind(proposal) === "added" ? deps.seatChanges.listPending() : [],
+  ]);
+  const siblings = pending.filter((other) => isSiblingProposal(proposal, other));
+  return { otherRoles, siblings: await filterOpenProposals(deps, siblings) };
 }
 
 export const handler = page({

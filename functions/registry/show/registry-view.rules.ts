@@ -10,7 +10,9 @@ export const registryNotices = [
   "corrected",
   "days",
   "ended",
+  "phone",
   "province",
+  "renamed",
   "withdrawn",
 ] as const;
 

@@ -6,6 +6,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listUnconfirmedTexts } from "#schemas/law/legal-register.rules.ts";
 import { registryMessages } from "../registry.messages.ts";
+import { type OtherRoles, OtherRolesSection } from "../seats/other-roles/other-roles.page.tsx";
 import { SetupChecklist } from "../setup/setup-list.page.tsx";
 import type { SetupTask } from "../setup/setup.rules.ts";
 import { RegistrySearchForm } from "./registry-search.page.tsx";
@@ -26,8 +27,12 @@ type Props = {
   readonly notice: (typeof registryNotices)[number] | undefined;
   /** Set if a role has just been handed over. */
   readonly handedOver: HandOverSummary | undefined;
-  /** The proposal just sent, with the names of its possible approvers. */
-  readonly proposed: (PendingProposal & { readonly approvers: readonly string[] }) | undefined;
+  /** The proposals just sent, with the names of their possible approvers. */
+  readonly proposed:
+    | { readonly proposals: readonly PendingProposal[]; readonly approvers: readonly string[] }
+    | undefined;
+  /** Those of the person whose role has just changed or been proposed. */
+  readonly otherRoles: OtherRoles | undefined;
 };
 
 /** Renders the settings: one search, and each subject of the registry with its state. */
@@ -79,7 +84,7 @@ export function RegistryPage(props: Props) {
 }
 
 /** Renders the result of the form that led here. */
-function CompletedAction({ handedOver, proposed, notice, selectedYear }: Props) {
+function CompletedAction({ handedOver, proposed, notice, selectedYear, otherRoles }: Props) {
   const { language } = usePageContext();
   const messages = registryMessages[language];
   const authority = authorityMessages[language];
@@ -96,7 +101,7 @@ function CompletedAction({ handedOver, proposed, notice, selectedYear }: Props) 
           <Notice kind="done" title={authority.proposed}>
             <p>{authority.proposedNext(proposed.approvers.join("; "))}</p>
           </Notice>
-          <ProposalsTable proposals={[proposed]} />
+          <ProposalsTable proposals={proposed.proposals} />
         </div>
       )}
       {notice && (
@@ -109,6 +114,7 @@ function CompletedAction({ handedOver, proposed, notice, selectedYear }: Props) 
           )}
         </Notice>
       )}
+      <OtherRolesSection other={otherRoles} />
     </>
   );
 }

@@ -13,13 +13,21 @@ import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { loadRoles } from "../seats/list/load-roles.ts";
 import { selectListPage } from "../seats/list/paging.rules.ts";
 import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
+import { loadLeaversRoles, loadRolesBesideProposal } from "../seats/other-roles/load-other-roles.ts";
+import { isSiblingProposal } from "../second-approval/sibling-proposals.rules.ts";
 import { loadProvinceSetup } from "../setup/load-province-setup.ts";
 import { canSeeSetupTasks, pendingSetupChecklist } from "../setup/open-tasks.rules.ts";
 import type { SetupState } from "../setup/setup.rules.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";
 import { RegistrySearchPage } from "./registry-search.page.tsx";
-import { buildClustersView, type HandOverSummary, readYear, registryNotices } from "./registry-view.rules.ts";
+import {
+  buildClustersView,
+  type HandOverSummary,
+  type PendingProposal,
+  readYear,
+  registryNotices,
+} from "./registry-view.rules.ts";
 import { RegistryPage } from "./registry.page.tsx";
 
 const dependencies = [providers.clock, providers.registry, providers.seatChanges];
@@ -80,7 +88,11 @@ async function showStartPage(
   const { ownAlliance } = pageContext;
   const province = showsSetup && ownAlliance ? await loadProvinceSetup(deps, ownAlliance.province) : undefined;
   const sent = proposals.find(({ proposal }) => proposal.id === query.get("proposed"));
-  const approvers = sent ? await findSecondApprovers(deps, sent.proposal) : [];
+  const [proposed, handedOver, otherRoles] = await Promise.all([
+    sent && loadSentProposals(deps, sent, proposals),
+    loadHandOverSummary(deps, query),
+    sent ? loadRolesBesideProposal(deps, sent.proposal) : loadLeaversRoles(deps, query),
+  ]);
 
   return htmlReply(pageContext, RegistryPage, {
     facts: {
@@ -93,9 +105,17 @@ async function showStartPage(
     selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),
     setup: officers && ofYear.isCurrentYear ? pendingSetupChecklist(pageContext, { ...facts, officers }, province) : [],
     notice: registryNotices.find((value) => value === query.get("said")),
-    handedOver: await loadHandOverSummary(deps, query),
-    proposed: sent && { ...sent, approvers: approvers.map(({ person }) => person.name) },
+    handedOver,
+    proposed,
+    otherRoles,
   });
+}
+
+async function loadSentProposals(deps: RegistryDeps, sent: PendingProposal, pending: readonly PendingProposal[]) {
+  const proposals = [...pending.filter(({ proposal }) => isSiblingProposal(sent.proposal, proposal)), sent];
+  const approvers = await Promise.all(proposals.map(({ proposal }) => findSecondApprovers(deps, proposal)));
+  const namesById = new Map(approvers.flat().map(({ person }) => [person.id, person.name]));
+  return { proposals, approvers: [...namesById.values()] };
 }
 
 async function loadClustersOfYear({ registry }: RegistryDeps, requestedYear: number | undefined, day: LocalDate) {

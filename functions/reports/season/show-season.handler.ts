@@ -129,7 +129,9 @@ async function showOneSeason(
     findPublicationEnd(deps, season, counts),
   ]);
 
-  const mayRemind = findDeskSeat(viewer) !== undefined && countHoldersToRemind(counts, now) > 0;
+  const isAnyLate = findDeskSeat(viewer) !== undefined && counts.some(({ isLate }) => isLate);
+  const terms = isAnyLate ? await deps.registry.listNonOfficerSeats(toLocalDate(now)) : [];
+  const mayRemind = isAnyLate && countHoldersToRemind(counts, terms, now) > 0;
   const { remind } = progressMessages[pageContext.language].buttons;
   const view = await loadSeasonView(deps, request, season, {
     counts,
@@ -137,7 +139,9 @@ async function showOneSeason(
     publishedUntil,
     signingYears: decisions.signingYears,
     amendment: unfinished.items.find(({ seasonId, amends }) => seasonId === season.id && amends),
-    reminder: mayRemind ? { text: remind(countHoldersToRemind(allCounts, now)), href: routes.deskRemind() } : undefined,
+    reminder: mayRemind
+      ? { text: remind(countHoldersToRemind(allCounts, terms, now)), href: routes.deskRemind() }
+      : undefined,
   });
 
   return htmlReply(pageContext, SeasonPage, {

@@ -16,11 +16,12 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { listManualReminders, selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import type { NominationStatus } from "../status.rules.ts";
-import { dropReached } from "./holder-mails.rules.ts";
+import { dropReached, type HolderMails } from "./holder-mails.rules.ts";
 import { loadHolderMails } from "./load-holder-mails.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
 
@@ -66,7 +67,7 @@ export async function loadTrace(
   const { work, organisation } = wait;
   const isHolder = wait.eligible.some(({ id }) => id === viewer.person.id);
   const mayReview = work?.kind === "review" && isHolder;
-  const remindedAt = findLastReminder(nomination, wait, status);
+  const remindedAt = findLastReminder(wait, status, holderMails);
   return {
     ...loaded.turn,
     work,
@@ -114,15 +115,21 @@ async function loadDeskRecords(deps: TraceDeps, nomination: Nomination, now: Ins
   return { stalls, options: { queueHead, approvals, hasDesk: deskIds.length > 0 } };
 }
 
-/** A reminder to sign is recorded on the decision, and any other among the nomination's events. */
+/** Finds the desk's last reminder of this step to its present holders. One to sign is recorded on the decision. */
 function findLastReminder(
-  nomination: Nomination,
-  { turn, work, decision }: Wait,
+  { nomination, turn, work, decision, heldSince }: Wait,
   { events }: NominationStatus,
+  holderMails: readonly HolderMails[],
 ): Instant | undefined {
   if (turn?.interruption) return undefined;
-  if (work?.kind === "sign") return decision?.remindedAt;
-  return events.findLast(({ kind, at }) => kind === "reminded" && at >= nomination.since)?.at;
+  if (work?.kind === "sign" && decision) return selectRemindersSince(listManualReminders(decision), heldSince).at(-1);
+
+  const [first] = selectRemindersSince(nomination.wait?.remindedAt, heldSince);
+  const last = events.findLast(({ kind, at }) => kind === "reminded" && first !== undefined && at >= first)?.at;
+  if (last === undefined || toLocalDate(last) !== heldSince) return last;
+
+  // On the day of a hand-over, only the email shows who got it.
+  return holderMails.some(({ mails }) => mails.some(({ kind }) => kind === "reminder")) ? last : undefined;
 }
 
 /** Finds when the daily digest will tell the holders of this work. Undefined if a reminder already has. */

@@ -47,6 +47,15 @@ export const traceMessages = defineMessages({
       none: "Chưa có. Các thư đã gửi chỉ báo việc khác",
       noneOfLatest: "Không có trong các thư gần đây; trước đó có thể đã có",
     },
+    replace: {
+      handOver: "Người giữ đã nghỉ: bàn giao vai trò",
+      unitPeople: "Cán bộ đã nghỉ: thay người của đơn vị",
+      byAdministrator: "Nếu người giữ đã nghỉ, người quản trị danh bạ bàn giao được vai trò.",
+    },
+    interruptions: {
+      objection: "Chờ trả lời ý kiến phản đối",
+      refusal: "Chờ người thứ hai trả lời đề nghị không khen thưởng",
+    },
     reminded: "Đã nhắc riêng",
     mailAt: (day: string) =>
       `Thư báo cho người xử lý sẽ được gửi vào sáng ${day}, vì mỗi ngày chỉ có một thư báo việc, trong giờ làm việc.`,
@@ -120,6 +129,15 @@ export const traceMessages = defineMessages({
       latest: (days) => `${days}. Only recent emails are counted; there may be earlier ones`,
       none: "Not yet. The emails that were sent told of other things",
       noneOfLatest: "Not in the recent emails; there may be earlier ones",
+    },
+    replace: {
+      handOver: "The holder has left: hand the role over",
+      unitPeople: "The officer has left: change the unit’s people",
+      byAdministrator: "If the holder has left, an administrator can hand the role over.",
+    },
+    interruptions: {
+      objection: "Waiting for an objection to be answered",
+      refusal: "Waiting for a second person to answer a proposed refusal",
     },
     reminded: "Reminded by hand",
     mailAt: (day) =>

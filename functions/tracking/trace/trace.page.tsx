@@ -23,6 +23,7 @@ import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { Deadline } from "#schemas/work/obligation.ts";
 import type { NominationView } from "../status.rules.ts";
 import { describeLastMail, describeRequestDays, type HolderMails } from "./holder-mails.rules.ts";
+import { offerReplacement } from "./replace-holder.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
 import { describeWait, type HolderContact, isAlarming, type Trace } from "./trace.rules.ts";
 
@@ -64,10 +65,12 @@ export function TraceSection(view: NominationView) {
 function TraceActions(view: TracedView) {
   const pageContext = usePageContext();
   const help = labelHelpActions(view.trace.actions, pageContext);
-  const notes = help.filter(({ href }) => href === undefined);
+  const replacements = offerReplacement(view.nomination, view.trace, pageContext.viewer, pageContext.language);
+  const notes = [...help, ...replacements].filter(({ href }) => href === undefined);
   const remedies = help.filter(({ href }) => href !== undefined);
   const others = listOtherActs(view, pageContext).filter((act) => !remedies.some(({ href }) => href === act.href));
-  const acts = [...remedies, ...others.map((act) => ({ ...act, isPlain: true }))];
+  const plain = [...replacements.filter(({ href }) => href !== undefined), ...others];
+  const acts = [...remedies, ...plain.map((act) => ({ ...act, isPlain: true }))];
 
   return (
     <>

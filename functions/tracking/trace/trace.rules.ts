@@ -8,6 +8,7 @@ import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { HolderMails } from "./holder-mails.rules.ts";
+import { traceMessages } from "./trace.messages.ts";
 
 /** A person who holds a nomination. The contact details are set only for an entitled viewer. */
 export type HolderContact = {
@@ -47,6 +48,9 @@ export const isAlarming = (stall: Stall | undefined): boolean => stall !== undef
 export function describeWait(nomination: Nomination, trace: Trace, language: Language): string {
   const messages = stallMessages[language];
   if (trace.waitsFor === "bloc") return messages.delays.noBloc;
+
+  const kind = trace.interruption?.kind;
+  if (kind === "objection" || kind === "refusal") return traceMessages[language].interruptions[kind];
   return trace.work?.kind === "clusterConference"
     ? messages.kinds.conference()
     : describeTurn(nomination, trace, language);

@@ -55,15 +55,16 @@ export async function collectWork(
 
   // The reads start together, so that they share their batches.
   const pendingOrganisations = deps.registry.findOrganisations(organisationIds);
-  const [objectionWork, organisations, appraised, sourcedWork] = await Promise.all([
+  const [objectionWork, organisations, appraised, sourcedWork, linkedWork] = await Promise.all([
     loadObjectionWork(deps, lists.objections.items, judge),
     pendingOrganisations,
     deps.nominations.findMany(appraisedIds),
     loadWorkOfSources(deps, viewer, lists, pendingOrganisations),
+    loadLinkedWork(deps, viewer, lists.links, lists.known),
   ]);
   const revisions = await loadWriterRevisions(deps, viewer, appraised, now);
 
-  const work = [
+  const ofRecords = [
     // First, because a decision's task also comes with each of its dossiers, whose list may be cut.
     ...listDecisionWork(lists, now),
     ...sourcedWork,
@@ -73,6 +74,8 @@ export async function collectWork(
     ...revisions,
     ...listSubmissionWork(lists, now),
   ];
+  // Only its link begins a head's confirmation. The dossier names her address, which a successor may have by now.
+  const work = [...ofRecords.filter(({ kind }) => kind !== "report"), ...linkedWork];
   return { work, appraised, organisations };
 }
 
@@ -88,7 +91,6 @@ async function loadWorkOfSources(
     loadStalledWork(deps, lists),
     loadBlockedWork(deps, viewer, lists),
     loadOverdueWork(deps, viewer, lists),
-    loadLinkedWork(deps, viewer, lists.links, lists.known),
     loadOperationWork(deps, viewer),
     loadReplacementWork(deps, viewer),
     loadSilentReviewerWork(deps, viewer, pendingOrganisations),

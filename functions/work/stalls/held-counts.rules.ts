@@ -2,12 +2,12 @@ import { blockedDecisionWork, signatureWork } from "#functions/decisions/sign/si
 import { isCoveredBySession } from "#functions/nominations/stages/waiting.rules.ts";
 import type { TurnRecords } from "#functions/nominations/turn/turn.rules.ts";
 import { findResponsibleSeat, isLate } from "#functions/who-may-act/asked/task.rules.ts";
-import { maxReminders, type WaitParty } from "#schemas/catalogue/reminder-policy.ts";
+import type { WaitParty } from "#schemas/catalogue/reminder-policy.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { RoleName, Seat } from "#schemas/registry/registry.ts";
-import { countDueReminders, deadlineFacts } from "#schemas/rules/deadline.rules.ts";
+import { deadlineFacts, hasHadLastReminder } from "#schemas/rules/deadline.rules.ts";
 import { isCountOverdue, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
@@ -71,8 +71,9 @@ const partyByRole: Partial<Record<RoleName, WaitParty>> = {
 };
 
 /** Applies the limit of reminders to a counter. Today's is left out, because a bounced one may be repeated. */
-export function hasReminderLeft({ role, since, due = since, remindedOn = [] }: OpenCount, now: Instant): boolean {
+export function hasReminderLeft(count: OpenCount, now: Instant, heldSince: LocalDate | undefined): boolean {
+  const { role, since, due = since, remindedOn = [] } = count;
   const wait = { party: partyByRole[role] ?? "desk", since: endOfDay(since), due: endOfDay(due) };
   const earlier = remindedOn.filter((day) => day < toLocalDate(now));
-  return countDueReminders(deadlineFacts(wait, now), now) + earlier.length < maxReminders;
+  return !hasHadLastReminder(deadlineFacts(wait, now), earlier.map(endOfDay), now, heldSince);
 }

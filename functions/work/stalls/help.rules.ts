@@ -12,7 +12,7 @@ import { findResponsibleSeat, isLate, listRequests, type Work } from "#functions
 import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
-import type { Instant, Language } from "#schemas/primitives.ts";
+import type { Instant, Language, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { hasNoReminderLeft } from "#schemas/rules/deadline.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
@@ -179,6 +179,7 @@ function offerStageReminder({ wait, stall, queueHead, returnTo, now }: HelpFacts
 function listSignatureSteps({ wait, stall, now }: HelpFacts, decision: Decision): HelpAction[] {
   const signer = {
     hasSigner: wait.eligible.length > 0,
+    heldSince: wait.heldSince,
     hasFailedMail: wait.unreached.some(({ mail }) => mail !== "waiting"),
     // This nomination is not on hold, and the other awardees are not read here. The handler checks them all.
     isBlocked: false,
@@ -211,7 +212,7 @@ export const isRemindable = (work: Work | undefined): work is Work =>
 
 /** Says why the desk cannot remind a stage's holders now. */
 export function findReminderRefusal(
-  { nomination, work, eligible, unreached, isRemindedToday }: DossierWait,
+  { nomination, work, eligible, heldSince, unreached, isRemindedToday }: DossierWait,
   queueHead: ListedNomination | undefined,
   now: Instant,
 ): ReminderRefusal | undefined {
@@ -219,13 +220,13 @@ export function findReminderRefusal(
   if (eligible.length === 0 && work.responsible.length === 1) return "unheld";
   if (isRemindedToday) return "before";
 
-  const hasReminderLeft = mayRemindAgain(nomination, now) && (!queueHead || mayRemindAgain(queueHead, now));
+  const hasReminderLeft = [nomination, queueHead ?? nomination].every((one) => mayRemindAgain(one, now, heldSince));
   return hasReminderLeft || hasExpiredMail(unreached) ? undefined : "enough";
 }
 
 /** The day's reminder may be repeated even if it was the last, in case it bounced. */
-export const mayRemindAgain = (nomination: ListedNomination, now: Instant): boolean =>
-  !hasNoReminderLeft(nomination, now) || wasRemindedToday(nomination, now);
+export const mayRemindAgain = (nomination: ListedNomination, now: Instant, heldSince?: LocalDate): boolean =>
+  !hasNoReminderLeft(nomination, now, heldSince) || wasRemindedToday(nomination, now);
 
 export const wasRemindedToday = ({ wait }: Pick<Nomination, "wait">, now: Instant): boolean =>
   (wait?.remindedAt ?? []).some((at) => toLocalDate(at) === toLocalDate(now));

@@ -12,6 +12,7 @@ import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey, signingSeat } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -78,6 +79,8 @@ export async function loadWaits<Item extends ListedNomination>(
       seat,
       holders: held.map(({ person }) => person),
       appointedOn: held.map(({ role }) => role.from),
+      // A signer with a conflict of interest gets no reminder.
+      heldSince: findHeldSince((unsigned ? eligible : held).map(({ role }) => role.from)),
       eligible: eligible.map(({ person }) => person),
       awaitsStandIn: unsigned && eligible.some(({ role }) => isStandInAwaited(role, unsigned, now)),
       unreached: findUnreachedHolders(dossier.nomination, ids, undelivered, now),

@@ -136,7 +136,7 @@ export function listInterruptionRemedies(kind: Interruption["kind"], nominationI
 const isInProvince = ({ wait }: RemedyFacts): boolean => wait !== undefined && isProvincial(wait.nomination);
 
 /** The desk appoints the officers of cooperatives, but not those of an alliance or of a national unit. */
-const mayDeskAppoint = ({ role, organisationId }: Seat, allianceId: string | undefined): boolean =>
+export const mayDeskAppoint = ({ role, organisationId }: Seat, allianceId: string | undefined): boolean =>
   role === "officer" && allianceId !== organisationId && allianceId !== nationalAllianceId;
 
 function runAgain({ wait }: RemedyFacts): Remedy[] {
@@ -171,10 +171,10 @@ function isBarredDesk({ seat, wait, now }: RemedyFacts): boolean {
   return !judges.some((judge) => isOwnDeskCase(wait.nomination, judge));
 }
 
-function chaseSilentReviewer({ wait, now }: RemedyFacts): Remedy[] {
+function chaseSilentReviewer({ wait, steps = [], now }: RemedyFacts): Remedy[] {
   if (!wait) return [];
   const missedDay = toLocalDate(wait.nomination.due ?? now);
-  return [{ name: "phone" }, ...offerSecondReviewer({ ...wait, people: wait.eligible }, [missedDay])];
+  return [...steps, ...offerSecondReviewer({ ...wait, people: wait.eligible }, [missedDay])];
 }
 
 /** The vote may be late only because the council has yet to meet. */

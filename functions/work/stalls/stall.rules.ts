@@ -91,6 +91,8 @@ export type DossierWait<Item extends ListedNomination = ListedNomination> = Doss
   readonly holders: readonly Person[];
   /** The first day of each holder's term. */
   readonly appointedOn?: readonly LocalDate[];
+  /** The day from which their reminders count. */
+  readonly heldSince?: LocalDate | undefined;
   /** The holders who may act. */
   readonly eligible: readonly Person[];
   /** One of them is a stand-in who still has time to sign. */

@@ -49,6 +49,7 @@ export const stallMessages = defineMessages({
       cluster: "Cụm chưa mở phiên bỏ phiếu",
       bloc: "Khối chưa bình xét",
       meeting: "Kết quả cuộc họp chưa được xác nhận",
+      noCluster: "Đơn vị chưa thuộc cụm thi đua nào",
       noBloc: "Đơn vị chưa thuộc khối thi đua nào",
       council: "Ban Tổ chức cán bộ chưa mở phiên Hội đồng",
       dispatch: "Tỉnh chưa trình khen thưởng",
@@ -155,6 +156,7 @@ export const stallMessages = defineMessages({
       cluster: "The cluster has not opened its vote",
       bloc: "The bloc has not voted",
       meeting: "The meeting’s result has not been confirmed",
+      noCluster: "Its alliance is in no cluster",
       noBloc: "Its unit is in no bloc",
       council: "The appraisal desk has not opened the council’s vote",
       dispatch: "The province has not sent its submission",
@@ -246,8 +248,14 @@ export function formatStallReason(
 export type Delay = keyof typeof stallMessages.vi.delays;
 
 /** Names who has not done what in a stage that is overdue, before a decision is drafted. */
-export function findDelay(count: Pick<OpenCount, "allianceId" | "awaited" | "award" | "mark" | "role">): Delay {
+export function findDelay(
+  count: Pick<OpenCount, "allianceId" | "awaited" | "award" | "clusterId" | "mark" | "role">,
+): Delay {
   if (count.mark === "meeting") return "meeting";
+
+  const isUnplaced = count.awaited === "cluster-vote" && count.clusterId === undefined;
+  if (isUnplaced && isProvincial(count)) return "noBloc";
+  if (isUnplaced && count.role === "desk") return "noCluster";
 
   const review = count.role === "desk" ? "appraisal" : "province";
   const delays = {

@@ -15,7 +15,7 @@ export type LateHolder = Holder & { readonly state: LateState };
 export function listLateHolders(holders: readonly Holder[], now: Instant): LateHolder[] {
   const findState = (holder: Holder): LateState => {
     const { key, counts, seat, people, unreached, isRemindedToday, isReminderQueued } = holder;
-    const reminder = planLateReminders(counts, now).get(key);
+    const reminder = planLateReminders(counts, () => holder.appointedOn, now).get(key);
     if (!reminder) return "separate";
     if (seat && people.length === 0) return "vacant";
     if (reminder.refusal === "enough" && hasUnsentMail(unreached)) return "unreached";

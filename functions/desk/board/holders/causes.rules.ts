@@ -21,6 +21,7 @@ import { rankStall } from "#schemas/nominations/stage.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
 import {
   awaitsReview,
   sumCounts,
@@ -269,7 +270,8 @@ function offerHolderReminder(holder: Holder, { returnTo, now }: CauseContext): H
   const overdue = selectOverdueToRemind(counts);
   if (overdue.length === 0) return [];
 
-  const { count, refusal } = planHolderReminder(overdue, isRemindedToday, now);
+  const heldSince = findHeldSince(holder.appointedOn);
+  const { count, refusal } = planHolderReminder(overdue, { isRemindedToday, heldSince }, now);
   // The units share a row, and its reminder leaves out those who have had their last.
   const replacesExpired = refusal === "enough" && seat !== undefined && hasExpiredMail(unreached);
   const fields = { act: "remind", holder: key, to: returnTo };

@@ -1,22 +1,26 @@
 import { type HeldCount, hasReminderLeft, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
+import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { seatKey } from "#schemas/work/obligation.ts";
 
 type HolderReminder = { readonly count: number; readonly refusal: "before" | "enough" | undefined };
 
 /** Says how many nominations a reminder to one holder names, or why none goes out. `overdue` are its late counters. */
 export function planHolderReminder(
   overdue: readonly HeldCount[],
-  isRemindedToday: boolean,
+  { isRemindedToday, heldSince }: { readonly isRemindedToday: boolean; readonly heldSince: LocalDate | undefined },
   now: Instant,
 ): HolderReminder {
+  const isOpen = (count: HeldCount) => hasReminderLeft(count, now, heldSince);
   // The oldest nomination in a vote's queue counts the reminders of all.
-  const spentVotes = overdue.filter((count) => count.awaited.endsWith("-vote") && !hasReminderLeft(count, now));
+  const spentVotes = overdue.filter((count) => count.awaited.endsWith("-vote") && !isOpen(count));
   const open = overdue.filter(
     (count) =>
-      hasReminderLeft(count, now) &&
+      isOpen(count) &&
       !spentVotes.some(({ seasonId, awaited }) => seasonId === count.seasonId && awaited === count.awaited),
   );
 
@@ -36,15 +40,25 @@ const isCountRemindedToday = ({ remindedOn = [] }: HeldCount, now: Instant): boo
  * Plans the reminder to all late provinces, clusters and units, by holder, from the counters alone. The desk does not
  * remind itself, and a signature has its own reminder.
  */
-export function planLateReminders(counts: readonly HeldCount[], now: Instant): Map<string, HolderReminder> {
+export function planLateReminders(
+  counts: readonly HeldCount[],
+  listFirstDays: (holderKey: string) => readonly LocalDate[] | undefined,
+  now: Instant,
+): Map<string, HolderReminder> {
   const late = selectOverdueToRemind(counts).filter(({ seat }) => seat?.organisationId !== nationalAllianceId);
   return new Map(
     [...Map.groupBy(late, ({ holder }) => holder)].map(([key, overdue]) => {
-      const isRemindedToday = overdue.some((count) => count.seat && isCountRemindedToday(count, now));
-      return [key, planHolderReminder(overdue, isRemindedToday, now)];
+      const heldSince = findHeldSince(listFirstDays(key));
+      // On a successor's first day, the recorded reminder may have gone to her predecessor.
+      const isFirstDay = heldSince === toLocalDate(now);
+      const isRemindedToday = !isFirstDay && overdue.some((count) => count.seat && isCountRemindedToday(count, now));
+      return [key, planHolderReminder(overdue, { isRemindedToday, heldSince }, now)];
     }),
   );
 }
 
-export const countHoldersToRemind = (counts: readonly HeldCount[], now: Instant): number =>
-  [...planLateReminders(counts, now).values()].filter(({ refusal }) => !refusal).length;
+/** `terms` are those in force today. */
+export function countHoldersToRemind(counts: readonly HeldCount[], terms: readonly PersonRole[], now: Instant): number {
+  const listFirstDays = (key: string) => terms.filter((term) => seatKey(term) === key).map(({ from }) => from);
+  return [...planLateReminders(counts, listFirstDays, now).values()].filter(({ refusal }) => !refusal).length;
+}

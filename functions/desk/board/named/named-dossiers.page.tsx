@@ -11,6 +11,7 @@ import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { findHeldSince, selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -174,8 +175,9 @@ function HolderName({ dossier: { turn, row, organiser, organisation }, filter }:
 
 function WaitCell(props: DossierProps) {
   const { language } = usePageContext();
-  const { nomination, turn } = props.dossier;
-  const remindedAt = turn?.interruption ? undefined : nomination.wait?.remindedAt?.at(-1);
+  const { nomination, turn, row } = props.dossier;
+  const reminders = selectRemindersSince(nomination.wait?.remindedAt, findHeldSince(row.appointedOn));
+  const remindedAt = turn?.interruption ? undefined : reminders.at(-1);
   return (
     <>
       <p>{namedMessages[language].waited(workingDaysBetween(turn?.since ?? nomination.since, props.now))}</p>

@@ -84,8 +84,11 @@ export async function appointPerson(deps: AppointDeps, request: AppointRequest):
         return htmlReply(pageContext, AppointPage, { ...pageProps, form: offer }, offer.status);
       }
       if (result.outcome !== "saved") return { errors: explainFailure(result, by.seat, language) };
-      if (result.proposalId !== undefined)
-        return findRemedyReturn(pageContext, "proposed") ?? proposedPath(viewer, { id: result.proposalId });
+      if (result.proposalId !== undefined) {
+        // The notice on a dossier or the board knows of only one proposal, and of no role that has begun.
+        const origin = role.length === 1 ? findRemedyReturn(pageContext, "proposed") : undefined;
+        return origin ?? proposedPath(viewer, { id: result.proposalId });
+      }
 
       // A head can only propose, so without a proposal the person already has the seat.
       if (isHead) return { errors: { email: appointMessages[language].errors.isAdministrator } };

@@ -17,6 +17,7 @@ import { loadManagedOrganisation } from "../../organisations/managed-provinces.t
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
 import { loadApprovalNeed } from "../../second-approval/second-approval.ts";
+import { toLeaverQuery } from "../other-roles/load-other-roles.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
@@ -52,7 +53,8 @@ export async function endRole(deps: EndRoleDeps, request: EndRoleRequest): Promi
   const today = toLocalDate(deps.clock.now());
   const { holders, needsApproval, duringVote, pageProps } = await loadSeatToEnd(deps, request, seat, today);
   const definition = endRoleForm(pageContext.language, holders, today);
-  const redirect = seeOther(`${pageProps.back}?said=ended`);
+  const leaver = toLeaverQuery({ ...seat, personId: form.get("from") ?? "" });
+  const redirect = seeOther(`${pageProps.back}?said=ended&${leaver}`);
   const rejectLastAdministrator = () =>
     htmlReply(pageContext, EndRolePage, { ...pageProps, form: definition.parse(form), vacancy: "administrator" }, 409);
 

@@ -24,8 +24,7 @@ const messages = {
   },
   refused: {
     subject: (name: string) => `Không được đồng ý: ${name} thôi giữ vai trò`,
-    intro: (by: string) =>
-      `${by} không đồng ý với đề nghị dưới đây của ông/bà. Người đó vẫn giữ vai trò; không có gì thay đổi.`,
+    intro: (by: string) => `${by} không đồng ý với đề nghị dưới đây của ông/bà. Người đó vẫn giữ vai trò này.`,
   },
   ended: {
     subject: (role: string) => `Ông/bà thôi giữ vai trò ${role}`,

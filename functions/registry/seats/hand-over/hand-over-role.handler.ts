@@ -27,6 +27,7 @@ import { loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { fillBlankPhone, withPhone } from "../holder-phone.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
+import { toLeaverQuery } from "../other-roles/load-other-roles.ts";
 import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
 import { HandOverPage } from "./hand-over.page.tsx";
 import { handOverForm, listOutgoingHolders } from "./hand-over.rules.ts";
@@ -230,7 +231,8 @@ async function finishHandOver(
   const { seat, from, next } = handOver;
   const occasion = idempotencyKeyFor(deps, seat, from, next);
   const { asked, left } = await followUpOnHandOver(deps, { ...handOver, occasion });
-  return seeOther(`${routes.registry()}?to=${next.id}&asked=${asked}&left=${left}`);
+  const leaver = toLeaverQuery({ ...seat, personId: from.id });
+  return seeOther(`${routes.registry()}?to=${next.id}&asked=${asked}&left=${left}&${leaver}`);
 }
 
 function idempotencyKeyFor(

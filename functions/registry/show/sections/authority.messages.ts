@@ -26,7 +26,8 @@ export const authorityMessages = defineMessages({
     proposals: "Đề nghị đang chờ người thứ hai đồng ý",
     noProposals: "Không có đề nghị nào đang chờ.",
     proposed: "Đã gửi đề nghị",
-    proposedNext: (names: string) => `Chưa có gì thay đổi. Những người sau nhận thư để trả lời: ${names}.`,
+    proposedNext: (names: string) =>
+      `Điều được đề nghị dưới đây chưa có hiệu lực. Những người sau nhận thư để trả lời: ${names}.`,
     change: "Thay đổi",
     by: "Người đề nghị",
     until: "Hạn trả lời",
@@ -56,7 +57,8 @@ export const authorityMessages = defineMessages({
     proposals: "Proposals waiting for a second person",
     noProposals: "No proposal is waiting.",
     proposed: "The proposal was sent",
-    proposedNext: (names: string) => `Nothing has changed yet. These people are emailed and may answer: ${names}.`,
+    proposedNext: (names: string) =>
+      `What is proposed below is not yet in effect. These people are emailed and may answer: ${names}.`,
     change: "Change",
     by: "Proposed by",
     until: "Answer before",

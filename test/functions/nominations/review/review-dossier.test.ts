@@ -231,6 +231,7 @@ describe("a review through an emailed link", () => {
     const reply = await openReview({
       answer: "return",
       "fix-minutes": "yes",
+      "fix-submission-letter": "yes",
       "why-submission-letter": hostile,
     });
     expect(reply.status).toBe(422);
@@ -260,11 +261,20 @@ describe("a review through an emailed link", () => {
     expect((await deps.stage(number)).answer).toEqual({ outcome: "advanced" });
   });
 
+  it("asks to tick or delete a reason whose box is unticked beside a ticked one", async () => {
+    const ticked = { "fix-minutes": "yes", "why-minutes": "Thiếu chữ ký." };
+    const reply = await openReview({ answer: "return", ...ticked, "why-text": "Nghĩ lại thì không cần." });
+
+    expect([reply.status, textOf(reply.body)]).toEqual([422, expect.stringContaining("hoặc xóa điều đã ghi")]);
+    expect((await deps.stage(number)).answer).toBeUndefined();
+  });
+
   it("returns a dossier with a reason for each document", async () => {
     await openReview({
       answer: "return",
       "fix-achievement-report": "yes",
       "why-achievement-report": "Thiếu chữ ký.",
+      "fix-text": "yes",
       "why-text": "Ghi số liệu năm 2021.",
     });
     const reasons = [{ reason: "Ghi số liệu năm 2021." }, { slot: "achievement-report", reason: "Thiếu chữ ký." }];

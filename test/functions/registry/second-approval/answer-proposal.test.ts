@@ -57,7 +57,7 @@ describe("handing over a decision-making seat", () => {
     expect(deps.mails.filter(({ to }) => to.email === takeoverForm.email)).toEqual([]);
     const [path = "", query] = (reply.headers?.["location"] ?? "").split(/[?#]/);
     const page = await showRegistry(deps, aSignedInRequest(admin, { path, query: new URLSearchParams(query) }));
-    expect(String(page.body)).toContain("Chưa có gì thay đổi");
+    expect(String(page.body)).toContain("Điều được đề nghị dưới đây chưa có hiệu lực");
     expect(String(page.body)).toContain("từ Nguyễn Văn Ký sang Ai đó, ai@elsewhere.example");
   });
 

@@ -55,7 +55,7 @@ describe("ending a role without a successor", () => {
 
     const done = {
       status: 303,
-      headers: { location: "/registry/organisations/htx-po-ko?said=ended" },
+      headers: { location: expect.stringMatching(/^\/registry\/organisations\/htx-po-ko\?said=ended&/u) },
     };
     expect(await leave({ from: "hoa", until, reason })).toMatchObject(done);
     expect(await leave({ from: "hoa", until, reason })).toMatchObject(done);
