@@ -1,4 +1,5 @@
 import type { APIGatewayProxyEventV2 } from "aws-lambda";
+import { parse } from "hono/utils/cookie";
 import type { Language } from "#schemas/primitives.ts";
 import { prefersJson } from "#schemas/runtime/prefers-json.ts";
 import { InvalidInput } from "./pure/errors.ts";
@@ -58,13 +59,9 @@ const toNetworkPrefix = (address: string): string =>
  */
 export function parseCookies(event: APIGatewayProxyEventV2): Record<string, string> {
   const prefix = cookiePrefix();
+  const cookies = Object.entries(parse(event.cookies?.join(";") ?? ""));
   return Object.fromEntries(
-    (event.cookies ?? []).flatMap((cookie) => {
-      const separatorIndex = cookie.indexOf("=");
-      const name = cookie.slice(0, Math.max(separatorIndex, 0)).trim();
-      if (name === "" || !name.startsWith(prefix)) return [];
-      return [[name.slice(prefix.length), cookie.slice(separatorIndex + 1).trim()]];
-    }),
+    cookies.filter(([name]) => name.startsWith(prefix)).map(([name, value]) => [name.slice(prefix.length), value]),
   );
 }
 

@@ -23,13 +23,3 @@ export function renderRelationships(targets: readonly (readonly [type: string, t
 /** Removes the characters that XML forbids and replaces lone surrogates. */
 export const stripInvalidXmlChars = (text: string): string =>
   text.replace(/[^\P{Cc}\t\n\r]|[\uFFFE\uFFFF]/gu, "").toWellFormed();
-
-/** Escapes text for XML content or a double-quoted attribute. */
-export const escapeXml = (text: string): string =>
-  text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;")
-    // XML parsers normalise a literal carriage return to a line feed.
-    .replaceAll("\r", "&#13;");

@@ -2,9 +2,9 @@ import { escapeFormula } from "#functions/platform/pure/files/csv.ts";
 import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { columnName } from "#functions/platform/pure/tables/cells.ts";
 import type { Sheet, SheetCell, SheetDay, Workbook } from "#schemas/documents/workbook.ts";
+import { escapeMarkup } from "#schemas/values/markup.ts";
 import { sum } from "#schemas/values/sum.ts";
 import {
-  escapeXml,
   relationshipsNamespace,
   renderRelationships,
   renderContentTypes,
@@ -52,11 +52,11 @@ const renderWorkbookContentTypes = (sheets: readonly Sheet[]): string =>
 function renderWorkbookXml(sheets: readonly Sheet[]): string {
   const elements = sheets.map(
     ({ name }, index) =>
-      `<sheet name="${escapeXml(toValidSheetName(name))}" sheetId="${index + 1}" r:id="rId${index + 1}"/>`,
+      `<sheet name="${escapeMarkup(toValidSheetName(name))}" sheetId="${index + 1}" r:id="rId${index + 1}"/>`,
   );
   const printTitles = sheets.map((sheet, index) => {
     const name = toValidSheetName(sheet.name).replaceAll("'", "''");
-    const rows = escapeXml(`'${name}'!$${findHeaderRow(sheet)}:$${findHeaderRow(sheet)}`);
+    const rows = escapeMarkup(`'${name}'!$${findHeaderRow(sheet)}:$${findHeaderRow(sheet)}`);
     return `<definedName name="_xlnm.Print_Titles" localSheetId="${index}">${rows}</definedName>`;
   });
   return `${xmlDeclaration}<workbook xmlns="${spreadsheetNamespace}" xmlns:r="${relationshipsNamespace}"><sheets>${elements.join("")}</sheets><definedNames>${printTitles.join("")}</definedNames></workbook>`;
@@ -149,7 +149,7 @@ function renderNoteMerges({ notes, columns }: Sheet, spareColumns: number): stri
 function renderChoices(choices: NonNullable<Sheet["choices"]>, headerRow: number): string {
   const elements = choices.map(({ column, from }) => {
     const name = columnName(column);
-    return `<dataValidation type="list" allowBlank="1" showErrorMessage="1" sqref="${name}${headerRow + 1}:${name}1048576"><formula1>${escapeXml(from)}</formula1></dataValidation>`;
+    return `<dataValidation type="list" allowBlank="1" showErrorMessage="1" sqref="${name}${headerRow + 1}:${name}1048576"><formula1>${escapeMarkup(from)}</formula1></dataValidation>`;
   });
   return `<dataValidations count="${choices.length}">${elements.join("")}</dataValidations>`;
 }
@@ -160,7 +160,7 @@ function renderCell(cell: SheetCell | SheetDay, address: string, style: number |
   if (typeof cell === "object")
     return `<c r="${address}" s="${dateStyle}"><v>${Date.parse(cell.day) / 86_400_000 + daysBefore1970}</v></c>`;
   if (typeof cell === "number") return `<c r="${address}" s="${numberStyle}"><v>${cell}</v></c>`;
-  const text = escapeXml(escapeFormula(stripInvalidXmlChars(cell)));
+  const text = escapeMarkup(escapeFormula(stripInvalidXmlChars(cell)));
   return `<c r="${address}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${text}</t></is></c>`;
 }
 

@@ -1,3 +1,4 @@
+import { escapeMarkup } from "#schemas/values/markup.ts";
 import { breakPlaceholder, type MailBlock, type MailFact, type MailRow } from "./mail-blocks.ts";
 
 // Classic Outlook lays out with Word, which ignores `max-width`, a link's padding and a table's margin. Every width,
@@ -62,7 +63,7 @@ function renderFacts(rows: readonly MailFact[]): string {
 function renderFact({ label, value, isCode }: MailFact): string {
   // At this size, a receipt's 16 characters still fit a phone's line.
   const valueStyle = isCode ? ";font-family:Menlo,Consolas,monospace;font-size:27px;line-height:1.3" : "";
-  return `<p style="margin:0;${smallText}">${escapeLines(label)}</p><p style="margin:0 0 12px;font-weight:bold${valueStyle}">${isCode ? escapeHtml(value) : escapeLines(value)}</p>`;
+  return `<p style="margin:0;${smallText}">${escapeLines(label)}</p><p style="margin:0 0 12px;font-weight:bold${valueStyle}">${isCode ? escapeMarkup(value) : escapeLines(value)}</p>`;
 }
 
 const rowRule = `border-top:1px solid ${colours.line}`;
@@ -78,7 +79,7 @@ function renderRow(html: string, url: string | undefined): string {
   if (url === undefined) return `<tr><td colspan="2" style="${style}">${html}</td></tr>`;
 
   const link = (colour: string) =>
-    `href="${escapeHtml(url)}" style="display:block;color:${colour};text-decoration:none"`;
+    `href="${escapeMarkup(url)}" style="display:block;color:${colour};text-decoration:none"`;
   const arrow = `<td width="12" align="right" style="${rowRule};font-size:22px"><a aria-hidden="true" tabindex="-1" ${link(colours.red)}>›</a></td>`;
   return `<tr><td style="${style}"><a ${link(colours.muted)}>${html}</a></td>${arrow}</tr>`;
 }
@@ -91,7 +92,7 @@ function renderRowContent({ name, detail = "", deadline, notes = [], isNew }: Ma
 }
 
 function renderDeadline({ shortText, urgency }: NonNullable<MailRow["deadline"]>): string {
-  const unbroken = escapeHtml(shortText).replaceAll(" ", "&nbsp;");
+  const unbroken = escapeMarkup(shortText).replaceAll(" ", "&nbsp;");
   if (urgency === undefined) return unbroken;
   return emphasise(unbroken, urgency === "late" ? colours.red : colours.amber);
 }
@@ -103,11 +104,11 @@ const buttonCell = `align="center" bgcolor="${colours.red}" style="border-radius
 
 /** The link repeats its cell's background, because spam filters take white text without one for hidden text. */
 const renderButtonLink = ({ label, url }: { readonly label: string; readonly url: string }): string =>
-  `<a href="${escapeHtml(url)}" style="display:block;padding:${buttonPadding};background-color:${colours.red};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeHtml(label)}</a>`;
+  `<a href="${escapeMarkup(url)}" style="display:block;padding:${buttonPadding};background-color:${colours.red};color:#ffffff;font-weight:bold;text-align:center;text-decoration:none">${escapeMarkup(label)}</a>`;
 
 function renderButton({ label, url, lead }: Extract<MailBlock, { kind: "button" }>): string {
   const button = `<table ${layoutTable}><tr><td ${buttonCell}>${renderButtonLink({ label, url })}</td></tr></table>`;
-  const address = `<p style="margin:8px 0 0;${smallText};word-break:break-all">${escapeHtml(url)}</p>`;
+  const address = `<p style="margin:8px 0 0;${smallText};word-break:break-all">${escapeMarkup(url)}</p>`;
   return (lead === undefined ? "" : renderParagraph(lead)) + renderCell('style="padding:6px 0 16px"', button + address);
 }
 
@@ -127,7 +128,7 @@ export function renderMailDocument(mail: MailDocument): string {
   const head = [
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width,initial-scale=1">',
-    `<title>${escapeHtml(mail.subject)}</title>`,
+    `<title>${escapeMarkup(mail.subject)}</title>`,
     // Word falls back to Times New Roman if it lacks the first font of a list.
     onlyInOutlook("<style>td,p,a,li,h1,h2{font-family:Arial,sans-serif !important}</style>"),
   ].join("");
@@ -142,12 +143,12 @@ export function renderMailDocument(mail: MailDocument): string {
 
 /** Blank characters fill the rest of the preview, which would otherwise continue with the sender and the headline. */
 const renderPreview = (text: string): string =>
-  `<div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(text)}${"&zwnj;&nbsp;".repeat(60)}</div>`;
+  `<div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeMarkup(text)}${"&zwnj;&nbsp;".repeat(60)}</div>`;
 
 function renderCard({ sender, headline, bodyHtml, footnote, footer, privacy }: MailDocument): string {
   const header = renderCell(
     `style="padding:0 0 12px;border-bottom:2px solid ${colours.gold};font-size:15px;font-weight:bold;color:${colours.red}"`,
-    escapeHtml(sender),
+    escapeMarkup(sender),
   );
   const main = renderCell(
     `style="padding:22px 0 8px;${bodyText};word-break:break-word"`,
@@ -155,7 +156,7 @@ function renderCard({ sender, headline, bodyHtml, footnote, footer, privacy }: M
   );
   const foot = renderCell(
     `style="padding:16px 0 0;border-top:1px solid ${colours.line};${smallText}"`,
-    `${footnote === undefined ? "" : renderNote(footnote)}${escapeHtml(footer)} <a href="${escapeHtml(privacy.url)}" style="color:${colours.muted}">${escapeHtml(privacy.label)}</a>`,
+    `${footnote === undefined ? "" : renderNote(footnote)}${escapeMarkup(footer)} <a href="${escapeMarkup(privacy.url)}" style="color:${colours.muted}">${escapeMarkup(privacy.label)}</a>`,
   );
   return renderCell(
     `bgcolor="#ffffff" style="padding:24px 20px;border:1px solid ${colours.line};border-radius:14px;${fontFamily}"`,
@@ -170,12 +171,4 @@ const renderCell = (attributes: string, html: string): string =>
 
 const onlyInOutlook = (html: string): string => `<!--[if mso]>${html}<![endif]-->`;
 
-const escapeHtml = (text: string): string =>
-  text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;")
-    .replaceAll("'", "&#39;");
-
-const escapeLines = (text: string): string => escapeHtml(breakPlaceholder(text)).replaceAll("\n", "<br>");
+const escapeLines = (text: string): string => escapeMarkup(breakPlaceholder(text)).replaceAll("\n", "<br>");

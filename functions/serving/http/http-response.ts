@@ -1,5 +1,6 @@
 import { gzipSync } from "node:zlib";
 import type { APIGatewayProxyEventV2, APIGatewayProxyStructuredResultV2 } from "aws-lambda";
+import { serialize } from "hono/utils/cookie";
 import type { Reply, SetCookie } from "#functions/platform/reply.ts";
 import { cookiePrefix } from "#functions/platform/setting.ts";
 
@@ -35,11 +36,10 @@ export function toHttpResponse(reply: Reply, { headers }: Pick<APIGatewayProxyEv
 }
 
 const serialiseCookie = ({ name, value, maxAge, readableByScript = false }: SetCookie, prefix: string): string =>
-  [
-    `${prefix}${name}=${value}`,
-    "Path=/",
-    `Max-Age=${maxAge}`,
-    ...(readableByScript ? [] : ["HttpOnly"]),
-    "SameSite=Lax",
-    ...(prefix === "" ? [] : ["Secure"]),
-  ].join("; ");
+  serialize(prefix + name, value, {
+    path: "/",
+    maxAge,
+    httpOnly: !readableByScript,
+    sameSite: "Lax",
+    secure: prefix !== "",
+  });

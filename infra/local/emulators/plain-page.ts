@@ -1,5 +1,6 @@
 import { assetPaths } from "#functions/platform/assets/paths.ts";
 import type { Language } from "#schemas/primitives.ts";
+import { escapeMarkup } from "#schemas/values/markup.ts";
 import { localMessages } from "./local-pages.messages.ts";
 
 export const tourPath = "/_local/tour";
@@ -166,16 +167,6 @@ export const markup = (texts: TemplateStringsArray, ...values: readonly Value[])
 
 function renderValue(value: Value): string {
   if (value === undefined || value === false) return "";
-  if (typeof value === "string" || typeof value === "number") return escapeHtml(String(value));
+  if (typeof value === "string" || typeof value === "number") return escapeMarkup(String(value));
   return "html" in value ? value.html : value.map(({ html }) => html).join("");
 }
-
-const entities = new Map([
-  ["&", "&amp;"],
-  ["<", "&lt;"],
-  [">", "&gt;"],
-  ['"', "&quot;"],
-  ["'", "&#39;"],
-]);
-
-const escapeHtml = (text: string) => text.replace(/[&<>"']/g, (character) => entities.get(character) ?? character);

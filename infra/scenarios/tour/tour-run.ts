@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { tourPath } from "#infra/local/emulators/plain-page.ts";
-import { readCookie } from "#infra/local/host/gateway/request-language.ts";
+import { formatCookie, readCookie } from "#infra/local/host/gateway/host-cookies.ts";
 import { demoNominationId } from "../demo/steps/nominate.ts";
 
 export const preparationPath = `${tourPath}/preparation`;
@@ -40,5 +40,4 @@ export function readRun(request: IncomingMessage): TourRun | undefined {
   return secret === undefined ? undefined : createRun(secret, mode === "on" || mode === "aside" ? mode : "off");
 }
 
-export const runCookie = ({ secret, mode }: TourRun): string =>
-  `tour=${secret}.${mode}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;
+export const runCookie = ({ secret, mode }: TourRun): string => formatCookie("tour", `${secret}.${mode}`);

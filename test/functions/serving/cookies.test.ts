@@ -18,7 +18,7 @@ const serialisedCookies = () => toHttpResponse({ status: 200, body: "", cookies:
 describe("cookies over HTTPS", () => {
   it("use the __Host- prefix and Secure", () => {
     setPublicUrl(publicUrls.https);
-    expect(serialisedCookies()).toEqual(["__Host-session=v; Path=/; Max-Age=60; HttpOnly; SameSite=Lax; Secure"]);
+    expect(serialisedCookies()).toEqual(["__Host-session=v; Max-Age=60; Path=/; HttpOnly; Secure; SameSite=Lax"]);
     expect(readCookies("__Host-session=v")).toEqual({ session: "v" });
   });
 
@@ -37,7 +37,7 @@ describe("cookies over HTTPS", () => {
 describe("cookies over plain HTTP", () => {
   it("have neither the prefix nor Secure, which a browser would reject", () => {
     setPublicUrl(publicUrls.http);
-    expect(serialisedCookies()).toEqual(["session=v; Path=/; Max-Age=60; HttpOnly; SameSite=Lax"]);
+    expect(serialisedCookies()).toEqual(["session=v; Max-Age=60; Path=/; HttpOnly; SameSite=Lax"]);
     expect(readCookies("session=v", "__Host-session=tossed", "=x", "bare")["session"]).toBe("v");
   });
 });

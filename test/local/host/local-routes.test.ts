@@ -113,7 +113,7 @@ describe("one host's local routes, in order", { shuffle: false }, () => {
       expect(response.status).toBe(200);
       const [cookie = "", ...otherCookies] = response.headers.getSetCookie();
       expect([cookie, otherCookies]).toEqual([
-        expect.stringMatching(/^session=[\w-]{43}\.[\w-]+; Path=\/; .*HttpOnly; SameSite=Lax$/),
+        expect.stringMatching(/^session=[\w-]{43}\.[\w-]+; Max-Age=\d+; Path=\/; HttpOnly; SameSite=Lax$/),
         [],
       ]);
       expect(await response.json()).toEqual({ cookie: cookie.split(";")[0] });

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { PDFHexString, PDFString, type PDFDocument } from "pdf-lib";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { escapeMarkup } from "#schemas/values/markup.ts";
 import { createCompressedStream } from "../drawing/embedded-font.ts";
 import { buildSrgbProfile } from "./srgb-profile.ts";
 
@@ -110,9 +111,9 @@ function renderXmpPacket(info: PdfMetadata): string {
     "<dc:format>application/pdf</dc:format>",
     `<dc:title>${renderLangAlt(info.title)}</dc:title>`,
     `<dc:description>${renderLangAlt(info.subject)}</dc:description>`,
-    `<dc:creator><rdf:Seq><rdf:li>${escapeXml(info.author)}</rdf:li></rdf:Seq></dc:creator>`,
+    `<dc:creator><rdf:Seq><rdf:li>${escapeMarkup(info.author)}</rdf:li></rdf:Seq></dc:creator>`,
     "<dc:language><rdf:Bag><rdf:li>vi-VN</rdf:li></rdf:Bag></dc:language>",
-    `<pdf:Keywords>${escapeXml(info.keywords.join(", "))}</pdf:Keywords>`,
+    `<pdf:Keywords>${escapeMarkup(info.keywords.join(", "))}</pdf:Keywords>`,
     "<pdf:Producer>Suy Tôn</pdf:Producer>",
     "<xmp:CreatorTool>Suy Tôn</xmp:CreatorTool>",
     ...dates,
@@ -122,6 +123,4 @@ function renderXmpPacket(info: PdfMetadata): string {
   ].join("\n");
 }
 
-const renderLangAlt = (text: string) => `<rdf:Alt><rdf:li xml:lang="x-default">${escapeXml(text)}</rdf:li></rdf:Alt>`;
-
-const escapeXml = (text: string) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+const renderLangAlt = (text: string) => `<rdf:Alt><rdf:li xml:lang="x-default">${escapeMarkup(text)}</rdf:li></rdf:Alt>`;

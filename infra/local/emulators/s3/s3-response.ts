@@ -1,6 +1,7 @@
 import { closeSync, createReadStream } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
+import { escapeMarkup } from "#schemas/values/markup.ts";
 import type { S3Error } from "./s3-error.ts";
 
 /** A byte range of an open file. The code that sends it closes the descriptor. */
@@ -64,7 +65,7 @@ export type XmlNode = readonly [name: string, content: string | number | boolean
 
 /** Serializes an XML document as S3 does. All text is escaped here. */
 export function xmlDocument([name, content]: XmlNode, namespace?: string): string {
-  const attribute = namespace === undefined ? "" : ` xmlns="${escapeXml(namespace)}"`;
+  const attribute = namespace === undefined ? "" : ` xmlns="${escapeMarkup(namespace)}"`;
   return `<?xml version="1.0" encoding="UTF-8"?>\n<${name}${attribute}>${serializeContent(content)}</${name}>`;
 }
 
@@ -73,17 +74,4 @@ export const s3Namespace = "http://s3.amazonaws.com/doc/2006-03-01/";
 const serializeContent = (content: XmlNode[1]): string =>
   typeof content === "object"
     ? content.map(([name, child]) => `<${name}>${serializeContent(child)}</${name}>`).join("")
-    : escapeXml(String(content));
-
-const entityNames: Readonly<Record<string, string>> = {
-  "&": "amp",
-  "<": "lt",
-  ">": "gt",
-  '"': "quot",
-};
-
-const escapeXml = (text: string) =>
-  text.replace(/[&<>"\u0000-\u0008\u000b-\u001f\u007f]/g, (character) => {
-    const name = entityNames[character];
-    return name === undefined ? `&#x${character.charCodeAt(0).toString(16)};` : `&${name};`;
-  });
+    : escapeMarkup(String(content));

@@ -1,12 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Language } from "#schemas/primitives.ts";
+import { formatCookie, readCookie } from "./host-cookies.ts";
 import type { Reply } from "./reply.ts";
-
-/** Returns "" for a cookie that was not sent. */
-export function readCookie({ headers }: IncomingMessage, name: string): string {
-  const pair = headers.cookie?.split(/;\s*/).find((one) => one.startsWith(`${name}=`));
-  return pair?.slice(name.length + 1) ?? "";
-}
 
 /** The language switch decides. Before it is used, a browser that does not ask for Vietnamese gets English. */
 export function readLanguage(request: IncomingMessage): Language {
@@ -16,8 +11,7 @@ export function readLanguage(request: IncomingMessage): Language {
   return ["", "*", "vi"].includes(preferred.toLowerCase()) ? "vi" : "en";
 }
 
-export const languageCookie = (language: Language): string =>
-  `language=${language}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;
+export const languageCookie = (language: Language): string => formatCookie("language", language);
 
 /** The product's pages know only the cookie, so a local page stores the English that the browser asked for. */
 export function keepEnglish(request: IncomingMessage, reply: Reply): Reply {

@@ -94,7 +94,7 @@ it("confirms a draft on success, and hides its id from the handler", async () =>
       run: ({ form }) => Promise.resolve(form.has("draftId") ? { status: 400, body: "" } : seeOther("/")),
     }),
   );
-  expect([result.status, result.cookies]).toEqual([303, ["draft-sent=a-b; Path=/; Max-Age=86400; SameSite=Lax"]]);
+  expect([result.status, result.cookies]).toEqual([303, ["draft-sent=a-b; Max-Age=86400; Path=/; SameSite=Lax"]]);
 });
 
 it("keeps the text fields of a multipart form after the session has ended or a failure", async () => {
