@@ -58,7 +58,7 @@ const minioProject: Project = {
 };
 
 /** The projects with files that take a minute. One that started last would leave a core idle. */
-const slowProjects = new Set(["browser", "compatibility", "infra", "journeys", "local"]);
+const slowProjects = new Set(["browser", "infra", "journeys", "local"]);
 
 class SlowFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
