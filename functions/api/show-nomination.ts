@@ -14,7 +14,6 @@ import { loadNominationStatus } from "#functions/tracking/load-status.ts";
 import type { NominationStatus } from "#functions/tracking/status.rules.ts";
 import type { NominationTimelineEntry } from "#functions/tracking/timeline/timeline.rules.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
-import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Id, Language } from "#schemas/primitives.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -64,7 +63,7 @@ export const showNomination = (deps: RowDeps & Pick<Deps, "hasher">) =>
         missing: listMissingItems(viewer, status),
         files: checklist.slots.flatMap(({ files }) => files),
         amendedBy: amended.map(toRelatedDecision),
-        timeline: timeline.map((entry) => toTimelineItem(entry, language)),
+        timeline: timeline.map(toTimelineItem),
       };
     },
   });
@@ -79,28 +78,8 @@ async function loadRow(deps: RowDeps, viewer: Viewer, nomination: Nomination): P
   return row;
 }
 
-/** Clients recognise an entry by its title, so the API keeps these where pages use other words. */
-const releasedTitles: Partial<Record<NominationEvent["kind"], Record<Language, string>>> = {
-  "passed-on": {
-    vi: "Chưa có trả lời, đã chuyển người khác xử lý thay",
-    en: "No answer: passed to someone who can act instead",
-  },
-  reassigned: { vi: "Chuyển nơi khác thẩm định", en: "Reassigned" },
-  "report-asked": { vi: "Gửi báo cáo, tờ trình để xác nhận", en: "Report and letter sent for confirmation" },
-  "report-confirmed": { vi: "Xác nhận báo cáo, tờ trình", en: "Report and letter confirmed" },
-  signed: { vi: "Ký quyết định", en: "Decision signed" },
-  "stage-escalated": {
-    vi: "Quá hạn, đã nhắc và báo cấp trên",
-    en: "Overdue: reminded and reported",
-  },
-};
-
-const toTimelineItem = (
-  { kind, title, lines, isDayOnly: _isDayOnly, ...entry }: NominationTimelineEntry,
-  language: Language,
-): NominationResponse["timeline"][number] => ({
+const toTimelineItem = ({ kind: _kind, isDayOnly: _isDayOnly, lines, ...entry }: NominationTimelineEntry) => ({
   ...entry,
-  title: (kind && releasedTitles[kind]?.[language]) ?? title,
   lines: [...lines],
 });
 

@@ -7,7 +7,6 @@ import { loadPendingWork, reviewingRoles } from "#functions/nominations/stages/p
 import {
   isSingleDossierLink,
   nextReviewPath,
-  buildReviewPath,
   type PendingStage,
   type PendingWork,
   reviewPathOfLink,
@@ -37,7 +36,7 @@ export async function showPendingReviews(
 ): Promise<Reply> {
   const reviewPath = await loadLinkedReviewPath(deps, token);
   const resolved = await resolveReviewerLink(deps, token, reviewPath);
-  if (reviewPath !== undefined && isSingleDossierLink(resolved.link)) {
+  if (reviewPath !== undefined) {
     const { subjectId, occasion } = resolved.link;
     // A link that can no longer act still shows the answer that was recorded for its review.
     const hasPage = resolved.outcome === "live" || (await deps.nominations.findStage(subjectId, occasion))?.answer;
@@ -61,7 +60,6 @@ export async function showPendingReviews(
     view,
     queue: { ...queue, now: view.now },
     query,
-    acceptsAnswer: reviews.some(({ nomination }) => buildReviewPath(nomination) === reviewPath),
   });
 }
 
@@ -112,16 +110,16 @@ async function loadNamedReview(
 }
 
 /**
- * Returns the review path that a link names. Undefined for a single-dossier link whose dossier has a newer version, so
- * that it is replaced by a link to the list.
+ * Returns the review path of a single-dossier link. Undefined if its dossier has a newer version, so that it is replaced
+ * by a link to the list.
  */
 async function loadLinkedReviewPath(
   { links, nominations }: Pick<Deps, "links" | "nominations">,
   token: string,
 ): Promise<string | undefined> {
   const link = await links.find(token);
-  if (link?.purpose !== "review") return undefined;
-  if (!isSingleDossierLink(link)) return reviewPathOfLink(link);
+  if (link?.purpose !== "review" || !isSingleDossierLink(link)) return undefined;
+
   const nomination = await nominations.find(link.subjectId);
   return nomination && nomination.dossierHash === link.dossierHash ? reviewPathOfLink(link) : undefined;
 }

@@ -16,7 +16,6 @@ import {
   type PendingStage,
   type PendingRow,
 } from "#functions/nominations/stages/waiting.rules.ts";
-import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
@@ -36,8 +35,6 @@ type Props = {
   readonly view: HomeView;
   readonly queue: QueueProps;
   readonly query: URLSearchParams;
-  /** Whether the link names one of these reviews, so that a program may POST its answer to this URL. */
-  readonly acceptsAnswer?: boolean;
 };
 
 /** Renders the home page behind a reviewer's link, whose buttons open reviews without an email. */
@@ -73,12 +70,6 @@ export function PendingReviewsPage(props: Props) {
           <TaskList items={rows.map((row) => toTask(row, props))} />
           {more && <p class="hint">{messages.more}</p>}
         </details>
-      )}
-      {props.acceptsAnswer === true && (
-        // Clients of the first release take their CSRF token from a form at this URL.
-        <form method="post" action={pagePathname(pageContext)} hidden>
-          <CsrfField />
-        </form>
       )}
     </TasksPage>
   );

@@ -7,13 +7,13 @@ export const yearAskedFieldName = "yearAsked";
 export const formatYearAsked = (input: URLSearchParams): string =>
   `${input.get("year") ?? ""} ${input.get("name") ?? ""}`;
 
-/** Questions a name whose year is one off the season's, once. A program that posts no such field is not asked. */
+/** Questions a name whose year is one off the season's, once. */
 export function questionNamedYear(
   language: Language,
   { name = "", year }: { readonly name?: string | undefined; readonly year?: number | undefined },
   posted: URLSearchParams,
 ): string | undefined {
-  const isAsked = !posted.has(yearAskedFieldName) || posted.get(yearAskedFieldName) === formatYearAsked(posted);
+  const isAsked = posted.get(yearAskedFieldName) === formatYearAsked(posted);
   const namedYears = (name.match(/\d+/gu) ?? []).map(Number);
   if (isAsked || year === undefined || namedYears.includes(year)) return undefined;
 

@@ -36,9 +36,9 @@ export function findPledgeWarning(
   return { key: ofYear[0]?.id ?? "none", registered: ofYear[0]?.name, isOnlyHinted };
 }
 
-/** A warning stops a form once. A program that posts no such field is not stopped. */
+/** A warning stops a form once. */
 export const isWarningUnseen = (warning: PledgeWarning | undefined, posted: URLSearchParams): boolean =>
-  warning !== undefined && !warning.isOnlyHinted && (posted.get(warnedFieldName) ?? warning.key) !== warning.key;
+  warning !== undefined && !warning.isOnlyHinted && posted.get(warnedFieldName) !== warning.key;
 
 export function withRegisteredCampaign(defaults: FieldInput, years: readonly CampaignYear[]): FieldInput {
   const ofYear = years.filter(({ year }) => String(year) === defaults["year"]);

@@ -123,11 +123,10 @@ export function publicationDaysField(language: Language) {
 export const pledgeSetting = ({ requiresPledge }: Pick<Season, "requiresPledge">) =>
   requiresPledge === false ? "optional" : "required";
 
-/** Earlier releases did not post this field. */
 export function pledgeField(language: Language) {
   const { label, hint, ...labels } = seasonMessages[language].pledge;
   const options = (["required", "optional"] as const).map((value) => ({ value, label: labels[value] }));
-  return field.ifAbsent("required", field.choice({ label, hint, options }));
+  return field.choice({ label, hint, options });
 }
 
 /** Returns the season's campaign if it is not among the `known`, or must be extended to cover the season. */

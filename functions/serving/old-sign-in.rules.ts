@@ -19,7 +19,6 @@ export const oldSignInHandlers: ReadonlySet<string> = new Set([
   "open-file",
   "ask-to-confirm",
   "manage-report-confirmation",
-  "print-submission-letter",
   "submit-nomination",
   "print-return-notice",
   "handle-questions-page",

@@ -67,7 +67,7 @@ export const Link = z.object({
   organisationId: Slug,
   email: z.email(),
   dossierHash: Digest.optional(),
-  /** `{nomination}/{visit}-{dossier hash}`, when a link to a reviewer's list was emailed about one review only. */
+  /** Only links from before format 20 have it. It is unused, but their signatures cover the parsed record. */
   soleReview: z.string().optional(),
   issuedAt: Instant,
   expires: Instant,

@@ -27,9 +27,6 @@ const notHtml = /\.(pdf|xlsx|docx)$|\/(\{file\}|scan|healthz)$|^\/(api|assets)\/
 const exceptions = [
   // chair-page.test.ts checks it on a tie, which this season lacks.
   "/chair/{link}",
-  // These two only redirect.
-  "/nominations/{id}/submission-letter",
-  "/sign-in/callback",
 ];
 
 const checkedRoutes = new Set<string>();

@@ -84,13 +84,12 @@ async function saveReadmePictures(browser: Browser) {
   await savePage(browser, host.url, { name: "board", path: "/desk", as: demoUsers.administrator, ...desktop });
 }
 
-const usage = `Usage: npm run pictures -- [--readme | --handout] [FOLDER]
+const usage = `Usage: npm run pictures -- [--readme | --handout]
 
 Retakes the README's pictures and the handout's from the demonstration, or only those that a flag names.
-FOLDER is ignored.
 `;
 
-const flags = process.argv.slice(2).filter((argument) => argument.startsWith("-"));
+const flags = process.argv.slice(2);
 if (flags.some((flag) => flag !== "--readme" && flag !== "--handout")) {
   process.stdout.write(usage);
   process.exit(flags.includes("--help") ? 0 : 2);

@@ -87,6 +87,8 @@ const seedDecision = () => {
 const rule = {
   number: "45/QĐ-LMHTXVN",
   issuer: "Liên minh Hợp tác xã Việt Nam",
+  date: "01/10/2022",
+  subject: "Ban hành Quy chế thi đua, khen thưởng",
   from: "2022-10-20",
   note: "https://vca.example/45",
   passing: "percent",

@@ -30,8 +30,6 @@ const wholeLists = [
   "GET /awards/sheet.xlsx",
   // Up to 1,200 names, which it sorts into one alphabet.
   "GET /nominees",
-  // The first release's address of a file names no dossier, so the reviewer's waiting ones are searched.
-  "GET /review/{link}/files/{file}",
 ];
 
 /** It reads the totals of each season in its period, so it may exceed the limits, but must not grow with other years. */

@@ -144,6 +144,7 @@ export async function blocFixture({
         title: "Bình xét Cờ thi đua năm 2022",
         date: "16/10/2022",
         time: "17:00",
+        keptReason: "Xét ở phiên sau",
       });
       for (const unit of nominees) fields.append("nominations", anId("n", unit));
       const page = parsePage(await openSessionRoute(deps, request(who, openPath, fields)));

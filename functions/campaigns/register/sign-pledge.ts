@@ -99,7 +99,7 @@ async function savePostedPledge(
   if (pledge && isSamePledge(pledge, { ...pledged, signed: signer })) return redirect;
   if (!compared.values) return refuse();
 
-  const wasYearCorrectedSince = form.has("correctedAt") && form.get("correctedAt") !== (year.correctedAt ?? "");
+  const wasYearCorrectedSince = (form.get("correctedAt") ?? "") !== (year.correctedAt ?? "");
   if (wasYearCorrectedSince) {
     const refused = withErrors(compared, { position: registerMessages[pageContext.language].corrected });
     return showForm(request, registration, { form: refused, asksConsent: false }, 409);

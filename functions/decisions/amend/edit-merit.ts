@@ -50,7 +50,7 @@ async function saveMerit(
     htmlReply(pageContext, EditMeritPage, { decision, awardee, form: state }, status);
   if (decision.state !== "waiting") return showAgain({ ...parsed, errors: [] }, 409);
 
-  // Earlier releases post the served line as `seen`, so it stands in for the version field.
+  // The form posts the line that it showed as `seen`, which serves as its version field.
   const hasChangedSince = (form.get("seen") ?? stored) !== stored;
   if (hasChangedSince)
     return showAgain({ ...parsed, changes: [{ field: "merit", saved: [stored], yours: [merit] }] }, 409);

@@ -170,7 +170,7 @@ function compareWithShown(draft: DraftToSign, posted: URLSearchParams): DraftCom
   if (!fingerprint || isBlocked) return { changed: ["list"] };
   if (fingerprint.digest !== shown.digest) return { changed: changedDraftParts(shown, fingerprint) };
 
-  // The forms of earlier releases lack this field.
+  // The API reference makes this field optional.
   const hasOtherConcerns = posted.has("concerns") && posted.get("concerns") !== concernsShown;
   return hasOtherConcerns ? { changed: ["concerns"] } : { digest: fingerprint.digest };
 }

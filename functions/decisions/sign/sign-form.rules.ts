@@ -5,7 +5,6 @@ import type { Language } from "#schemas/primitives.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { signWording } from "../external/approval.messages.ts";
 
-/** The first choice posts `action=sign`, as the button of earlier releases did. */
 export function signForm(language: Language, isExternal = false, correctedNames: readonly string[] = []) {
   const { acknowledged } = spellingMessages[language].typo;
   const hint = correctedNames.length > 0 ? acknowledged(abridgeNames(correctedNames, language)) : undefined;

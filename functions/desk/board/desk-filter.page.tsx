@@ -20,7 +20,7 @@ export function FilterForm({ filter, seasons }: Props) {
   const all = { value: "", label: messages.all };
   return (
     <form class="board-find" method="get" action={routes.desk()} role="search" aria-label={messages.label}>
-      {/* Bookmarks of earlier releases filter by name. */}
+      {/* A link can filter the board by name, and the other filters keep it. */}
       {filter.name !== "" && <input type="hidden" name="name" value={filter.name} />}
       {isFiltered(filter) && <a href={routes.desk()}>{uiMessages[language].clearFilter}</a>}
       <details open={isFiltered({ ...filter, name: "" })}>

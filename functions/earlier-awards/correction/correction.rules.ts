@@ -42,8 +42,8 @@ export function correctionForm(
   return defineForm(language, {
     name: field.when(!isPaperOnly, name),
     award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
-    number: field.when(asksPaper(submission, line), field.ifAbsent(line.answer.number, paper.number)),
-    date: field.when(asksPaper(submission, line), field.ifAbsent(line.answer.date, paper.date)),
+    number: field.when(asksPaper(submission, line), paper.number),
+    date: field.when(asksPaper(submission, line), paper.date),
     wholePaper: field.when(others.length > 0, field.checkbox({ label: messages.wholePaper(others.length) })),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),
   });

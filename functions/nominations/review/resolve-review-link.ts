@@ -26,14 +26,6 @@ export const reviewAddressFromParams = (token: string, { nomination, seen }: Rev
 });
 
 /**
- * Builds a review address from a link token and a review path, `{nomination}/{stage sequence number}-{dossier hash}`.
- */
-export function reviewAddressFromPath(token: string, reviewPath: string): ReviewAddress {
-  const [nominationId, seen] = reviewPath.split("/");
-  return { token, nominationId, seen };
-}
-
-/**
  * Resolves a reviewer's emailed link, which opens all their pending reviews. A single-dossier link is live only for its
  * own `reviewPath`.
  */

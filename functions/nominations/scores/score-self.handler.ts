@@ -56,9 +56,7 @@ export async function scoreSelf(deps: ScoreDeps, request: SignedInRequest<{ id: 
   const scoring = { nomination, scale, scaleHash: hashScale(deps, scale), confirmedBy: findConfirmingHead(files) };
   if (method === "GET") return showScores(request, scoring);
 
-  // The forms of earlier releases name no scale.
-  const isForOtherScale = form.has("scale") && form.get("scale") !== scoring.scaleHash;
-  if (isForOtherScale) return showChangedScale(deps, request, scoring, scale);
+  if (form.get("scale") !== scoring.scaleHash) return showChangedScale(deps, request, scoring, scale);
   if (groupScale && !(await tryWrite(deps.registry.markScaleUsed(groupScale))))
     return showChangedScale(deps, request, scoring, (await loadScoringScale(deps, nomination)) ?? scale);
 

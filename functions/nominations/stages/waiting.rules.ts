@@ -66,15 +66,9 @@ export const buildReviewPath = ({
 /** Checks whether a review link opens only one dossier. The first release emailed such a link for every review. */
 export const isSingleDossierLink = (link: Link): boolean => link.subjectId !== link.personId;
 
-/** Returns the path of the one review that a link names; undefined if its email listed several. */
-export const reviewPathOfLink = (link: Link): string | undefined =>
-  isSingleDossierLink(link)
-    ? buildReviewPath({
-        id: link.subjectId,
-        visit: link.occasion,
-        dossierHash: link.dossierHash,
-      })
-    : link.soleReview;
+/** Returns the path of a single-dossier link's review. */
+export const reviewPathOfLink = ({ subjectId, occasion, dossierHash }: Link): string =>
+  buildReviewPath({ id: subjectId, visit: occasion, dossierHash });
 
 /** Returns the URL of the reviewer's pending list, `/review/{token}`, from any page below it. */
 export const pendingReviewsUrl = (pageContext: Pick<PageContext, "path">): string =>

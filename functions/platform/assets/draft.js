@@ -186,17 +186,8 @@
   });
   for (const id of idsStartingWith("")) if (Date.now() - load(id).at > lifetimeMs) localStorage.removeItem(prefix + id);
 
-  if (linkKey) {
-    // Releases up to data format 6 kept a draft for each link.
-    for (const id of idsStartingWith(`${hash(owner + linkPath)}-`)) {
-      update(scopeOf(linkPath) + id.split("-")[1], (fields) =>
-        Object.assign(fields, { ...load(id).fields, ...fields }),
-      );
-      localStorage.removeItem(prefix + id);
-    }
-    if (obsolete !== undefined)
-      for (const id of idsStartingWith(scopeOf(linkPath))) localStorage.removeItem(prefix + id);
-  }
+  if (linkKey && obsolete !== undefined)
+    for (const id of idsStartingWith(scopeOf(linkPath))) localStorage.removeItem(prefix + id);
 
   // The server confirms a submission with a cookie on its redirect, or with a success notice.
   const [, cookie, sentId] = /([\w-]*draft-sent)=([\w-]+)/.exec(document.cookie) ?? [];

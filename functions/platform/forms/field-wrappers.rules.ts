@@ -29,7 +29,7 @@ export const when = <Value>(isAsked: boolean, definition: FieldDefinition<Value>
         read: () => ({ value: undefined }),
       };
 
-/** Gives a value to requests that lack the field altogether, as those of an earlier release do. */
+/** Keeps a stored value if a request lacks its optional field altogether, which would otherwise clear it. */
 export const ifAbsent = <Value>(value: Value, { control, read }: FieldDefinition<Value>): FieldDefinition<Value> => ({
   control,
   read: (input, name, language) => (input.has(name) ? read(input, name, language) : { value }),

@@ -30,16 +30,14 @@ export function withNewName(
 export function organisationForm(language: Language, provinces: readonly string[], existing: Organisation | undefined) {
   const messages = organisationMessages[language];
   const isNew = existing === undefined;
-  const kind = field.choice<OrganisationKind>({
-    label: messages.kind,
-    error: messages.errors.kind,
-    options: editableOrganisationKinds.map((value) => ({ value, label: registryMessages[language].kinds[value] })),
-  });
   return defineForm(
     language,
     {
-      // Clients of earlier releases send no kind for an existing unit.
-      kind: existing ? field.ifAbsent(existing.kind, kind) : kind,
+      kind: field.choice<OrganisationKind>({
+        label: messages.kind,
+        error: messages.errors.kind,
+        options: editableOrganisationKinds.map((value) => ({ value, label: registryMessages[language].kinds[value] })),
+      }),
       name: field.name({
         label: messages.name,
         hint: messages.nameHint,

@@ -114,7 +114,7 @@ async function storeEdit(
 }
 
 function readDetails({ form }: SaveRequest, values: Values<FormFields>, existing: Organisation | undefined) {
-  // Clients of earlier releases send neither field.
+  // A request without these fields must not clear them.
   const unsentContact = !form.has("phone") && { representative: existing?.representative, phone: existing?.phone };
   return toOrganisationDetails({ ...values, ...unsentContact }, existing);
 }

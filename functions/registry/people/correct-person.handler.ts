@@ -100,7 +100,7 @@ export function correctPerson(deps: CorrectPersonDeps, request: SignedInRequest<
         if (emailOwner && emailOwner.id !== person.id)
           return { errors: { email: errors.taken(pageProps.canHandOver) } };
 
-        // Clients of earlier releases send no phone field.
+        // A request without the field must not clear the number.
         const phoneChange = form.has("phone") && phone !== stored.phone ? { personId: id, phone } : undefined;
         const isUnchanged = corrected.name === person.name && corrected.email === person.email;
         const isAddressKept = corrected.email === person.email;

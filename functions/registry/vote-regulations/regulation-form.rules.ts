@@ -41,11 +41,8 @@ export function regulationForm(language: Language, context: Context) {
   const fields = {
     number: field.line({ ...texts("number"), minChars: 2, maxChars: 60 }),
     issuer: field.name({ ...texts("issuer"), minChars: 2, maxChars: 200 }),
-    date: field.ifAbsent<LocalDate | undefined>(undefined, field.date({ ...texts("date"), max: today })),
-    subject: field.ifAbsent<string | undefined>(
-      undefined,
-      field.line({ ...texts("subject"), minChars: 5, maxChars: 300 }),
-    ),
+    date: field.date({ ...texts("date"), max: today }),
+    subject: field.line({ ...texts("subject"), minChars: 5, maxChars: 300 }),
     from: field.date(texts("from")),
     note: reasonField(texts("note")),
     bodies: field.checkboxes({
@@ -112,8 +109,8 @@ export function toRegulation(values: ValuesOf<typeof regulationForm>, context: C
     id: slugify(number),
     number,
     issuer,
-    ...(date !== undefined && { date }),
-    ...(subject !== undefined && { subject }),
+    date,
+    subject,
     from,
     note,
     bodies: [...values.bodies],

@@ -75,10 +75,9 @@ export const toEditInput = (season: Season): FieldInput => ({
   pledge: pledgeSetting(season),
 });
 
-/** An absent field keeps its value, so that older clients work. Today's page omits only unticked boxes. */
+/** An absent field keeps its stored value. Only in a whole form does a missing box mean that it was unticked. */
 export function withStoredFields(posted: URLSearchParams, stored: FieldInput): URLSearchParams {
   const isWholeForm = posted.has(versionFieldName) && posted.has("name");
-  // The whole form of an earlier release lacks the council's day.
   const kept = isWholeForm ? { councilMeets: stored["councilMeets"] } : stored;
   return new URLSearchParams([...posted, ...[...toFormInput(kept)].filter(([name]) => !posted.has(name))]);
 }

@@ -63,12 +63,8 @@ export function isValidCsrfToken(secret: string, token: string | null): boolean 
   if (token === null) return false;
 
   const salt = Buffer.from(token.slice(0, saltLength), "base64url");
-  return token === deriveToken(salt, secret) || token === unsaltedToken(secret);
+  return token === deriveToken(salt, secret);
 }
-
-/** The CSRF token of the first release, sent by a form that was opened before the upgrade. */
-const unsaltedToken = (secret: string): string =>
-  createHash("sha256").update(`form ${secret}`).digest("base64url").slice(0, proofLength);
 
 function deriveToken(salt: Uint8Array, secret: string): string {
   const encodedSalt = Buffer.from(salt).toString("base64url");

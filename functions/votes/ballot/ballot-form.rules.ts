@@ -52,7 +52,7 @@ type NamedField = readonly [string, FieldDefinition];
 const toOptions = (language: Language, choices: readonly VoteChoice[]) =>
   choices.map((value) => ({ value, label: voteMessages[language].choices[value] }));
 
-/** It may stay empty if each of its nominees has an answer, as in the forms of earlier releases. */
+/** It may stay empty if each of its nominees has an answer. */
 function groupField(language: Language, award: AwardCode): NamedField {
   const label = groupMessages[language].question(shortAwardName(award)[language]);
   const options = toOptions(language, groupChoices);

@@ -21,7 +21,7 @@ export const changingList = (
   read: (input, name) => ({ value: [...new Set(input.getAll(name))].toSorted() }),
 });
 
-/** The fields of a meeting. All may be empty, and clients of earlier releases send none. */
+/** The fields of a meeting. All may be empty. */
 export function meetingFields(language: Language, electorate: readonly Member[]) {
   const messages = meetingMessages[language];
   const options = electorate

@@ -1,4 +1,3 @@
-import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { buildMail, greet, maxSubjectLength } from "#functions/platform/mails/envelope.mails.ts";
 import type { MailBlock } from "#functions/platform/mails/mail-body.ts";
 import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
@@ -225,6 +224,5 @@ export function buildReviewerLink(to: Person, reviews: readonly Work[], now: Ins
     role: seat.role,
     organisationId: seat.organisationId,
     expires: addSeconds(due, graceSeconds),
-    ...(reviews.length === 1 && { soleReview: buildReviewPath(first.nomination) }),
   };
 }

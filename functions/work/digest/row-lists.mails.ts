@@ -9,8 +9,6 @@ export type DigestRow = MailRow & {
   readonly list: string;
   /** Divides its list further in the plain text. */
   readonly textList?: string;
-  /** The plain text counts it, but must not name it. */
-  readonly isUnnamedInText?: boolean;
   readonly hasNews: boolean;
   readonly isLate?: boolean;
   /** How many things it stands for. Undefined if they come from a queue that was not read to its end. */
@@ -79,8 +77,7 @@ function cutSection(
 
 /** Without a limit, hundreds of notices would bring the stored email close to an item's 400 KB. */
 function selectTextRows(rows: readonly DigestRow[]): DigestRow[] {
-  const named = rows.filter(({ isUnnamedInText }) => !isUnnamedInText);
-  const lists = Map.groupBy(named, ({ list, textList = "" }) => `${list} ${textList}`);
+  const lists = Map.groupBy(rows, ({ list, textList = "" }) => `${list} ${textList}`);
   return [...lists.values()].flatMap((list) => cutList(list, maxNamed, maxNamed));
 }
 

@@ -21,7 +21,6 @@ export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: str
   const hasOlderDossiers = dossiers.some((task) => !arrivals.includes(task));
   const entries = rows.flatMap((row) => (isDossierWork(row) ? splitByDossier(row) : row));
   const hasNews = ({ tasks }: TaskRow) => tasks.some((task) => news.includes(task));
-  const hasSeveralReviews = dossiers.filter(({ kind }) => kind === "review").length > 1;
 
   return sortByDeadline(entries).map((entry) => ({
     ...(isDossierWork(entry) ? describeDossier(entry, now) : describeOtherWork(entry)),
@@ -30,9 +29,6 @@ export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: str
     council: findCouncilNote(entry, "vi"),
     isLate: isLate(entry, now),
     hasNews: hasNews(entry),
-    // A program of the first release posts its answer to the link of the newest email that names the nominee. A link
-    // to several reviews refuses that answer, whereas an older review may have a link of its own.
-    isUnnamedInText: entry.kind === "review" && hasSeveralReviews && !hasNews(entry),
     isNew: hasOlderDossiers && entry.tasks.some((task) => arrivals.includes(task)),
   }));
 }

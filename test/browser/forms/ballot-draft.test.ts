@@ -46,8 +46,7 @@ it("shares a ballot's draft between one person's links, until a page calls it ob
   };
   const member = { key: "member", isObsolete: false };
 
-  // An earlier release kept the draft under the link.
-  await countAnswers("invitation");
+  await countAnswers("invitation", member);
   await page.locator("#group-MEDAL_COOP").check();
   expect(await countAnswers("invitation", member)).toBe(1);
   expect(await countAnswers("reminder", member, [candidates[0]!.nominationId])).toBe(1);

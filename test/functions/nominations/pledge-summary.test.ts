@@ -10,7 +10,7 @@ import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
-import { sampleCriteria, seedScale } from "./scores/scale-fixture.ts";
+import { sampleCriteria, seedScale, withShownScale } from "./scores/scale-fixture.ts";
 
 let deps: StoredFixture;
 beforeEach(async () => {
@@ -36,7 +36,10 @@ it("a nomination shows its unit's pledged targets next to the reported results",
       form: new URLSearchParams(fields),
     });
   await startNomination(deps, post({ id, season: "nam-2022", award: "FLAG_VCA", who: "unit" }));
-  await scoreSelf(deps, post({ [`reached-${sampleCriteria[0]?.id}`]: "10 HTX, 2 liên hiệp" }));
+  await scoreSelf(
+    deps,
+    await withShownScale(deps, post({ [`reached-${sampleCriteria[0]?.id}`]: "10 HTX, 2 liên hiệp" })),
+  );
   const reply = await showDossier(deps, aSignedInRequest(signedInAs("lan"), { params: { id } }));
   const cells = parse(String(reply.body))
     .querySelectorAll(".fold")

@@ -67,8 +67,8 @@ const post = (fields: Fields, params: Fields = {}) =>
   });
 
 async function correctUnit(organisation: string, change: Fields): Promise<void> {
-  const { name, place = "", until = "" } = (await deps.registry.findOrganisation(organisation))!;
-  await editOrganisation(deps, post({ name, place, until, ...change }, { organisation }));
+  const { kind, name, place = "", until = "" } = (await deps.registry.findOrganisation(organisation))!;
+  await editOrganisation(deps, post({ kind, name, place, until, ...change }, { organisation }));
 }
 
 /** Posts a form that needs a second approval, and has the chairman give it. */

@@ -99,7 +99,7 @@ describe.each([
     expect((await visit(fillServedForm(asked))).status).toBe(303);
   });
 
-  it.each([{ ...nextYearsName, yearAsked: [] }, { name: "Vụ đông xuân 2026-2027" }, { name: "Hướng tới 2030" }])(
+  it.each([{ name: "Vụ đông xuân 2026-2027" }, { name: "Hướng tới 2030" }])(
     "does not ask about %j",
     async (changes) => {
       expect((await visit(fillServedForm(await visit(), changes))).status).toBe(303);

@@ -123,7 +123,7 @@ describe("correcting a season", () => {
     expect(told()).toEqual([]);
   });
 
-  it("keeps what an older client does not post", async () => {
+  it("keeps what a request does not post", async () => {
     await edit({ published: "10", pledge: "optional" });
     const before = await findSeason();
     await send(new URLSearchParams({ closes: "2023-01-15", reason }));
@@ -230,10 +230,6 @@ describe("a new last day", () => {
     expect((await edit({ flags: "2" })).status, "an unchanged day is not questioned").toBe(303);
   });
 
-  it("is not questioned for an older client", async () => {
-    expect((await send(new URLSearchParams({ closes: "2032-12-31", reason }))).status).toBe(303);
-  });
-
   it("must exist", () => expectRefusal(() => edit({ closes: "31/11/2022" }), "là một ngày có thật"));
 
   it("is emailed once to the reviewers and to officers with drafts", async () => {
@@ -315,6 +311,7 @@ describe("removing a season", () => {
       campaign: "phong-trao",
       awards: "FLAG_VCA",
       flags: "1",
+      pledge: "optional",
     };
     const form = new URLSearchParams({ ...fields, ...days });
     await openSeason(deps, aSignedInRequest(signedInAs("desk"), { method: "POST", form }));

@@ -82,8 +82,6 @@ it("accepts an old sign-in on exactly these routes", { timeout: 240_000 }, async
       "/nominations/{id}/returns/{visit}/notice.pdf GET",
       "/nominations/{id}/scores GET",
       "/nominations/{id}/scores POST",
-      "/nominations/{id}/submission-letter GET",
-      "/nominations/{id}/submission-letter.pdf GET",
       "/nominations/{id}/submit GET",
       "/nominations/{id}/submit POST",
       "/nominations/{id}/withdraw GET",

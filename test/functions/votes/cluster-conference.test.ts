@@ -1,7 +1,6 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { showNomination } from "#functions/api/show-nomination.ts";
 import { verifyMeeting } from "#functions/audit/verify/verify-meeting.ts";
 import { createVoteObstacleMarker } from "#functions/jobs/mark-vote-obstacles.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
@@ -170,12 +169,6 @@ describe("the history of a record that was sent, and sent back", () => {
     const earlier = (["submitted", "frozen"] as const).map((kind) => ({ ...events[0]!, kind, number: 0, facts: {} }));
     const history = buildExportedHistory([...earlier, ...events], { people: [], organisations: [] });
     expect(history.filter(({ kind }) => kind === "reassigned").map(({ title }) => title)).toEqual(titles);
-  });
-
-  it("keeps its released title in the API", async () => {
-    const viewer = () => Promise.resolve(signedInAs("desk"));
-    const answer = JSON.stringify(await showNomination(deps).serve({ params: { id: nominationId }, viewer }));
-    expect(answer.match(/Chuyển nơi khác thẩm định/gu)).toHaveLength(2);
   });
 });
 

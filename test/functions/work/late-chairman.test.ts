@@ -215,10 +215,6 @@ describe("the proposal of the chairman's stand-in", () => {
     expect(await propose("admin")).not.toBe(location);
   });
 
-  it("is still confirmed at the address of earlier releases", async () => {
-    expect((await openForm("admin", "said=proposed")).text).toContain("Đã gửi đề nghị.");
-  });
-
   it("tells the heads, the members and the proposer once that a member approved it", async () => {
     await proposeToCouncil();
     await deps.seats.answer("council-3", "agreed");

@@ -17,14 +17,7 @@ import { indexLagEnv, type SeasonHost, startSeasonHost } from "../support/season
 import { playTie, settleTie } from "../votes/play-cluster.ts";
 import { playCouncil, playEarlyClose } from "../votes/play-council.ts";
 import { doubleClickEveryForm, type DoubleClickLog, findDuplicates } from "./double-click.ts";
-import {
-  answerAtReviewLink,
-  commitSheet,
-  listOtherForms,
-  recogniseFile,
-  removeListFile,
-  sendForms,
-} from "./other-forms.ts";
+import { commitSheet, listOtherForms, recogniseFile, removeListFile, sendForms } from "./other-forms.ts";
 
 const accepted = new Set<string>();
 
@@ -77,7 +70,6 @@ it("acts once on the forms of a season and of the registry", async () => {
 
 it("acts once on ties, deputies, written opinions and paperwork", async () => {
   const faults = await playDoubled(async (host, attempt) => {
-    await attempt("answer at a review's link", () => answerAtReviewLink(host));
     for (const [name, play] of Object.entries(paperworkCases)) await attempt(name, () => play(host));
     const registry = join(import.meta.dirname, "../votes/council-of-fifteen.json");
     await host.invoke("LoadRegistry", JSON.parse(readFileSync(registry, "utf8")));

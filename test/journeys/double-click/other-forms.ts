@@ -1,15 +1,12 @@
 import { parse } from "node-html-parser";
 import { type BrowserPage, createBrowser, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
+import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
-import { waitForReviewPath } from "#infra/scenarios/demo/steps/reviews.ts";
 import { officerOf } from "#test/browser/support/cooperatives.ts";
 import type { BrowserSeason } from "#test/browser/support/seed-browser-season.ts";
 import { draftNomineeList } from "#test/browser/support/send-list.ts";
 import { accepted, administrator, submit } from "#test/rehearsal/cases.ts";
-import { createSubmittedNomination } from "../support/create-nomination.ts";
-import type { SeasonHost } from "../support/season-host.ts";
 
 type Fields = Readonly<Record<string, string | readonly string[]>>;
 
@@ -170,22 +167,6 @@ export async function recogniseFile({ url, decision }: BrowserSeason): Promise<v
   const form = (await browser.open("/verify")).forms.find(({ multipart }) => multipart);
   if (!form) throw new Error("The verification page takes no file");
   accepted(await browser.upload(form, { fileName: "qd.pdf", mediaType: "application/pdf", bytes }));
-}
-
-/** Answers at the link's own address, as the first release's page did. The province has no other review. */
-export async function answerAtReviewLink(host: SeasonHost): Promise<void> {
-  const { url } = host;
-  const reviewer = reviewerIn["Đắk Nông"];
-  const { name } = await createSubmittedNomination(host, {
-    nominee: "htx-cong-bang-thuan-an",
-    person: "A Một Mình",
-  });
-  const browser = createBrowser(url);
-  const page = await browser.open(await waitForReviewPath(url, reviewer, name));
-  const action = url + (await waitForEmailedLink(url, reviewer, "review", name));
-  const forms = page.forms.filter((form) => form.action === page.url);
-  const legacy = { ...page, forms: forms.map((form) => ({ ...form, action })) };
-  accepted(await browser.send(legacy, () => true, { answer: "approve" }));
 }
 
 function chooseFirstOptions({ html }: BrowserPage): Fields {

@@ -331,10 +331,10 @@ function correctHolder(released: Record<string, unknown>, { waitsFor }: Record<s
   return { holder: { ...holder, people: expect.arrayContaining(holder.people) } };
 }
 
-/** Earlier releases titled a lost vote as if it were still to come. */
-function correctLostVoteTitle(released: object) {
-  const corrected = JSON.stringify(released).replaceAll('"title":"Chưa được chọn"', '"title":"Không được chọn"');
-  return JSON.parse(corrected) as Record<string, unknown>;
+/** A timeline's titles follow the pages' wording, which a release may change. */
+function withoutTitles(released: Record<string, unknown>) {
+  const timeline = released["timeline"] as Record<string, unknown>[] | undefined;
+  return { ...released, ...(timeline && { timeline: timeline.map(({ title: _title, ...entry }) => entry) }) };
 }
 
 /** Earlier releases gave a nomination with an objection its stage's deadline, and not that of the desk's answer. */
@@ -371,7 +371,7 @@ describe.each(samples)(
         const isInVote = answer["waitsFor"] === "ballots";
         // Format 1 gave an awardee another deadline than its decision, which the pages show.
         const hasOwnDue = name === "format-1-open-vote" && answer["waitsFor"] === "signature";
-        const expected = correctLostVoteTitle(isInOffice || mayMove || isInVote || hasOwnDue ? undated : facts);
+        const expected = withoutTitles(isInOffice || mayMove || isInVote || hasOwnDue ? undated : facts);
         expect(answer).toMatchObject({
           ...withQueuedMailsSent(expected),
           ...correctHolder(facts, answer),

@@ -7,7 +7,6 @@ import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { verifyBackup } from "#infra/local/host/backup/contents.ts";
 import { readLossNote } from "#infra/local/host/backup/loss-note.ts";
-import { readSystemId } from "#infra/local/host/data-folder/system-id.ts";
 import { minimalEnv } from "#test/support/child-env.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
 import { createTestFolder } from "../s3/test-store.ts";
@@ -15,11 +14,9 @@ import { startSmtpInbox } from "./smtp-inbox.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const manual = readFileSync(join(root, "infra/local/host/server/README.md"), "utf8");
-// Servers still run the lines of earlier manuals, so these two never change.
-const lineOf014 =
+/** An operator's own line, which copies to the folders that `copies.txt` names. */
+const ownLine =
   "suy-ton backup /var/lib/suy-ton/backup replace >/dev/null && xargs -a /var/lib/suy-ton/backup/copies.txt -I{} rsync -a --checksum --mkpath --delay-updates --delete-after --link-dest=../latest /var/lib/suy-ton/backup/ keeper@other.coop.example:suy-ton-copies/{}/";
-const lineBefore014 =
-  "suy-ton backup /var/lib/suy-ton/backup replace >/dev/null && rsync -a --delay-updates --delete-after /var/lib/suy-ton/backup/ keeper@other.coop.example:suy-ton-backup/";
 const [manualLine = ""] = /(?<=^30 2 \* \* \* root ).*/mu.exec(manual) ?? [];
 const [ageCheckLine = ""] = /(?<=^0 9 \* \* \* ).*/mu.exec(manual) ?? [];
 
@@ -73,7 +70,7 @@ async function createMachines() {
 
 it.each([
   ["the manual", manualLine],
-  ["release 0.14", lineOf014],
+  ["an operator", ownLine],
 ])(
   "the line of %s keeps the good copy over three nights with a lost disk between them",
   async (_source, nightlyLine) => {
@@ -102,12 +99,10 @@ it.each([
     expect(existsSync(data)).toBe(false);
     await expect(run(nightlyLine, { SYSTEM_ID })).rejects.toThrow("holds no data");
 
-    // The same night without SYSTEM_ID, and with either line.
-    const newId = await startAndStop();
+    // The same night without SYSTEM_ID.
+    await startAndStop();
     await run(nightlyLine);
-    await run(lineBefore014);
     expect(countEmptyStarts()).toBe(2);
-    expect(readSystemId(join(other, "suy-ton-backup"))).toBe(newId);
     expect([await verifyBackup(latest), await verifyBackup(weekly)]).toEqual([good, good]);
 
     // Restored data overwrites nothing until it is live.

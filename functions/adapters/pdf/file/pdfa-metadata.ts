@@ -123,4 +123,5 @@ function renderXmpPacket(info: PdfMetadata): string {
   ].join("\n");
 }
 
-const renderLangAlt = (text: string) => `<rdf:Alt><rdf:li xml:lang="x-default">${escapeMarkup(text)}</rdf:li></rdf:Alt>`;
+const renderLangAlt = (text: string) =>
+  `<rdf:Alt><rdf:li xml:lang="x-default">${escapeMarkup(text)}</rdf:li></rdf:Alt>`;

@@ -8,10 +8,10 @@ import { reportMessages } from "../../letters/report.messages.ts";
 export const confirmReportForm = (language: Language) =>
   defineForm(language, { consent: field.consent({ label: reportMessages[language].link.choice }) });
 
-/** Reads which documents a confirming form showed. Forms of earlier releases do not say, and confirm both. */
+/** Reads which documents a confirming form showed. */
 export function readShownDocuments(form: URLSearchParams): readonly GeneratedSlot[] {
-  const named = form.get("documents")?.split(" ");
-  return named ? generatedSlots.filter((slot) => named.includes(slot)) : generatedSlots;
+  const named = (form.get("documents") ?? "").split(" ");
+  return generatedSlots.filter((slot) => named.includes(slot));
 }
 
 /** A form of its own, because programs confirm by posting no choice at all. */

@@ -8,7 +8,6 @@ import { addSeconds } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { loadConcerns } from "../../concerns/load-concerns.ts";
 import { refreshConcerns } from "../../concerns/refresh-concerns.ts";
-import { submittedListId } from "../../people-list/people-list.rules.ts";
 import { parseReviewPath, type PendingStage } from "../../stages/waiting.rules.ts";
 import { isRepeatedAnswer, recordReview } from "../record-review.ts";
 import { bindLinkToNomination } from "../resolve-review-link.ts";
@@ -31,8 +30,7 @@ type Selection = {
 
 /** Loads the reviews that a form approves: each `approve` without a `hold`, in the version that `seen` names. */
 export async function loadSelection(deps: ApproveDeps, scope: TableScope, form: URLSearchParams): Promise<Selection> {
-  const isGroupAnswer = form.has("seen");
-  const targets = parseApprovedTargets(scope, form);
+  const targets = parseApprovedTargets(form);
 
   const [found, stages] = await Promise.all([
     deps.nominations.findMany(targets.map(({ id }) => id)),
@@ -58,28 +56,22 @@ export async function loadSelection(deps: ApproveDeps, scope: TableScope, form: 
       continue;
     }
 
-    const separateReason = findSeparateReason(nomination, concerns.get(id) ?? []);
-    const needsOwnAnswer = isGroupAnswer ? Boolean(separateReason) : separateReason === "concern";
-    if (needsOwnAnswer) refused.push(id);
+    if (findSeparateReason(nomination, concerns.get(id) ?? [])) refused.push(id);
     else chosen.push({ nomination, stage });
   }
   return { chosen, answered, refused };
 }
 
-function parseApprovedTargets({ seats, members }: TableScope, form: URLSearchParams) {
+function parseApprovedTargets(form: URLSearchParams) {
   const seen = [...new Set(form.getAll("seen"))].map((path) => {
     const target = parseReviewPath(...path.split("/"));
     if (!target) throw new InvalidInput("The field `seen` names no review");
     return target;
   });
   if (seen.length > reviewsPerPage) throw new InvalidInput(`One form approves at most ${reviewsPerPage} dossiers`);
+  if (seen.length === 0 && form.has("approve")) throw new InvalidInput("Each `approve` needs its `seen`");
 
-  const isGroupAnswer = form.has("seen");
-  if (!isGroupAnswer && !members && form.has("approve")) throw new InvalidInput("Each `approve` needs its `seen`");
-
-  // The forms of earlier releases have no `seen`. They tick a list's people one by one, and mean their first versions.
-  const offered = isGroupAnswer ? seen : selectInReview(members ?? [], seats).filter(submittedListId);
-  return offered.filter(({ id }) => form.has("approve", id) && !form.has("hold", id));
+  return seen.filter(({ id }) => form.has("approve", id) && !form.has("hold", id));
 }
 
 function isAnsweredAtOwnSeat({ holder, answer, answeredBy }: PendingStage["stage"], { seats }: TableScope): boolean {

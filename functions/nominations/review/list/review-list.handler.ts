@@ -64,7 +64,7 @@ async function approveTable(deps: DepsFrom<typeof dependencies>, request: LinkRe
   const { language } = pageContext;
   const { link, scope } = table;
   const input = new URLSearchParams(request.form);
-  if (input.has("seen")) input.set("consentAsked", "yes");
+  input.set("consentAsked", "yes");
 
   const selection = await loadSelection(deps, scope, input);
   const parsed = defineForm(language, [...selection.chosen, ...selection.answered]).parse(input);
@@ -77,7 +77,7 @@ async function approveTable(deps: DepsFrom<typeof dependencies>, request: LinkRe
   const shown = await loadPage(deps, request, table);
   // The consent box stays ticked on the page shown again, so hold back each review that this form did not cover.
   for (const { nomination } of shown.content.reviews) {
-    const isSeen = !input.has("seen") || input.has("seen", buildReviewPath(nomination));
+    const isSeen = input.has("seen", buildReviewPath(nomination));
     const isStillApproved = isSeen && input.has("approve", nomination.id) && !result?.refused.includes(nomination.id);
     if (!isStillApproved) input.append("hold", nomination.id);
   }

@@ -1,7 +1,6 @@
 import type { Option } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
-import { legacyFormReason } from "#functions/platform/pure/legacy-form-reason.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { LocalDate, Language } from "#schemas/primitives.ts";
 import type { Person, PersonRole, RoleName, SeatHolder } from "#schemas/registry/registry.ts";
@@ -69,14 +68,7 @@ export function handOverForm(
       ),
       reason: field.when(
         needsReason,
-        field.ifAbsent(
-          legacyFormReason,
-          reasonField({
-            label: messages.reason,
-            hint: messages.reasonHint,
-            error: messages.errors.reason,
-          }),
-        ),
+        reasonField({ label: messages.reason, hint: messages.reasonHint, error: messages.errors.reason }),
       ),
     },
     ({ name = "", email }) => {

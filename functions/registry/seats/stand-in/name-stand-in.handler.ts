@@ -84,8 +84,7 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
     votes: viewer.seats.some(({ role }) => role === "cluster-voter" || role.startsWith("council-")),
     current: described.flatMap(({ standIns }) => standIns),
     proposals,
-    // Earlier releases redirected to `said=proposed`.
-    notice: (["named", "proposed"] as const).find((said) => said === query.get("said")),
+    isJustNamed: query.get("said") === "named",
   };
   return serveForm(request, {
     form: standInForm(language, described, today),

@@ -21,7 +21,6 @@ export const standInMessages = defineMessages({
       "Để cử người bỏ phiếu thay, xin mở đường dẫn trong thư mời của từng phiên. Ở đó cũng có cách gửi ý kiến bằng văn bản.",
     none: "Ông/bà không có vai trò nào cử được người làm thay ở trang này.",
     named: "Đã cử người làm thay.",
-    proposed: "Đã gửi đề nghị. Người làm thay bắt đầu sau khi người thứ hai đồng ý.",
     errors: {
       order: "Ngày cuối không được trước ngày đầu",
       long: (days: number) => `Mỗi lần cử được nhiều nhất ${days} ngày`,
@@ -53,7 +52,6 @@ export const standInMessages = defineMessages({
       "To name a deputy for a vote, open the link in that session’s invitation. It also explains how to send a written opinion.",
     none: "You have no role for which this page can name a stand-in.",
     named: "The stand-in has been named.",
-    proposed: "The proposal was sent. The stand-in begins once a second person approves it.",
     errors: {
       order: "The last day cannot be before the first",
       long: (days: number) => `A stand-in can be named for at most ${withCount(days, "day")}`,

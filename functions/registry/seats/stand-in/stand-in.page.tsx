@@ -21,18 +21,18 @@ type Props = {
   readonly current: readonly string[];
   /** The viewer's own proposals of stand-ins that await their approval. */
   readonly proposals: readonly Proposal[];
-  readonly notice: "named" | "proposed" | undefined;
+  readonly isJustNamed: boolean;
 };
 
 /** Renders the form that names a stand-in, and those already named. */
 export function StandInPage(props: Props) {
   const { language } = usePageContext();
-  const { form, current, notice } = props;
+  const { form, current, isJustNamed } = props;
   const messages = standInMessages[language];
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
-      {notice && <Notice kind="done" title={messages[notice]} />}
+      {isJustNamed && <Notice kind="done" title={messages.named} />}
       <PageHead title={messages.title} lead={props.hasSeats ? messages.lead : messages.none} />
       {props.votes && <p>{messages.voting}</p>}
       {current.length > 0 && (

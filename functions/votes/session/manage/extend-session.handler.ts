@@ -55,8 +55,7 @@ export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, re
     render: (form) => ExtendSessionPage({ ...props, form }),
     save: async (values, form) => {
       const to = toVietnamInstant(values.date, values.time);
-      // A client of an earlier release does not send the field, and is not warned.
-      const isUnwarned = (request.form.get("warnedOf") ?? values.date) !== values.date;
+      const isUnwarned = request.form.get("warnedOf") !== values.date;
       if (isUnwarned && isHoliday(values.date)) {
         return htmlReply(pageContext, ExtendSessionPage, { session, from: shownClosesAt, form, warnedOf: to });
       }

@@ -1,6 +1,5 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
-import { legacyFormReason } from "#functions/platform/pure/legacy-form-reason.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -55,7 +54,7 @@ export function openSessionForm(
           };
         }),
       }),
-      keptReason: field.ifAbsent(legacyFormReason, prose("keptReason", maxExplanationLength, 2)),
+      keptReason: prose("keptReason", maxExplanationLength, 2),
       date: field.date({ label: messages.date }),
       time: timeField(language, { label: messages.time }),
       opensDate: field.optional(field.date({ label: messages.opensDate, hint: messages.opensDateHint })),

@@ -11,6 +11,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
 import { officerFixture } from "#test/support/officer-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { fillServedForm } from "#test/support/served-form.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
 import { peopleListDriver } from "../people-list/people-list-fixture.ts";
 
@@ -41,6 +42,12 @@ const tickedFields = (page: { readonly forms: ReturnType<typeof parsePage>["form
   page.forms
     .flatMap((form) => form.querySelectorAll("input[name=approve]"))
     .map((box): [string, string] => ["approve", box.getAttribute("value") ?? ""]);
+/** Posts the table as it is served, with the consent ticked. */
+const approveList = async (token: string, changes: Record<string, string | string[]> = {}) => {
+  const address = `${token}/${submitted[0]?.listId}`;
+  const form = fillServedForm(await reviewTable(deps, aReviewRequest(address)), { consent: "yes", ...changes });
+  return parsePage(await reviewTable(deps, aReviewRequest(address, form)));
+};
 
 beforeAll(async () => {
   deps = await storedFixture();
@@ -49,8 +56,8 @@ beforeAll(async () => {
 });
 afterAll(() => deps.close());
 
-describe("a people list, answered with the fields of earlier releases, in order", { shuffle: false }, () => {
-  it("is announced by one daily digest, and approves the nominees who stay ticked", async () => {
+describe("a people list, in order", { shuffle: false }, () => {
+  it("is announced by one daily digest, and approves the nominees who are not held back", async () => {
     expect(dailyMails()).toHaveLength(1);
     const [token = ""] = deps.mailedTokens("review");
     const page = await openList(token);
@@ -61,17 +68,14 @@ describe("a people list, answered with the fields of earlier releases, in order"
     expect(await openReviewedFile({ ...deps, files }, opened)).toMatchObject({ status: 303 });
     expect([tickedFields(page).length, page.buttons.length]).toEqual([people, 1]);
     expect((await openList(token, [])).alerts.join()).toContain("ít nhất một hồ sơ");
-    const asServed: [string, string][] = [...tickedFields(page), ["consentAsked", page.hidden("consentAsked")]];
-    const unticked = await openList(token, asServed);
+    const unticked = await approveList(token, { consent: [] });
     expect([unticked.status, tickedFields(unticked).length]).toEqual([422, people]);
     expect(unticked.alerts.join()).toContain("Đánh dấu ô xác nhận");
     expect(deps.resumed).toEqual([]);
 
-    const [one, other, ...rest] = tickedFields(page);
-    const twice = await Promise.all([
-      openList(token, rest),
-      openList(token, [...rest, ["consentAsked", "yes"], ["consent", "yes"]]),
-    ]);
+    const [one, other] = tickedFields(page);
+    const held = { hold: [one![1], other![1]] };
+    const twice = await Promise.all([approveList(token, held), approveList(token, held)]);
     expect(twice.map(({ status }) => status)).toEqual([303, 303]);
     expect(deps.resumed).toHaveLength(people - 2);
     const later = await openList(token);
@@ -90,7 +94,7 @@ describe("a people list, answered with the fields of earlier releases, in order"
       "Đã ghi ý kiến: trả lại để bổ sung",
       `/review/${token}`,
     ]);
-    await openList(token, [other!]);
+    await approveList(token);
     expect((await openList(token)).headings[0]).toContain("không còn hồ sơ chờ ý kiến");
   });
 
@@ -100,8 +104,8 @@ describe("a people list, answered with the fields of earlier releases, in order"
     const token = deps.mailedTokens("review").at(-1) ?? "";
     const page = await openList(token);
     expect(page.headings[0]).toContain(`: ${people - 1} hồ sơ chờ`);
-    expect((await openList(token, [...tickedFields(page), ["score", "101"]])).alerts.join()).toContain("từ 0 đến 100");
-    await openList(token, [...tickedFields(page).slice(1), ["score", "90"]]);
+    expect((await approveList(token, { score: "101" })).alerts.join()).toContain("từ 0 đến 100");
+    await approveList(token, { hold: tickedFields(page)[0]![1], score: "90" });
     const { id } = submitted.at(-1)!;
     expect(await deps.nominations.find(id)).toMatchObject({ appraisedScore: 90 });
   });

@@ -4,7 +4,7 @@ import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";
-import { sampleCriteria } from "./scale-fixture.ts";
+import { sampleCriteria, withShownScale } from "./scale-fixture.ts";
 
 const draft = aDraft({ seasonId: blocSeason.id, award: "FLAG_PROVINCE", ownerId: "mau-5" });
 const { id } = draft;
@@ -30,7 +30,7 @@ function setScale(bloc: number, maxima: number[]) {
 async function score(first: number, second: number) {
   const fields = { "points-thanh-lap-moi": String(first), "points-cung-co": String(second) };
   const request = deps.request("can-bo-5", routes.nominationScores(id), fields, { id });
-  return (await scoreSelf(deps, request)).status;
+  return (await scoreSelf(deps, await withShownScale(deps, request))).status;
 }
 
 async function lacksScores() {

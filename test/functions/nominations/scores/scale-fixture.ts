@@ -1,5 +1,7 @@
+import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Criterion } from "#schemas/nominations/scale.ts";
+import { fillServedForm } from "#test/support/served-form.ts";
 
 const aCriterion = (id: string, name: string, maxPoints: number): Criterion => ({
   id,
@@ -21,3 +23,11 @@ export const seedScale = ({ registry }: Pick<Deps, "registry">): Promise<void> =
     { clusterId: "tay-nguyen", year: 2022, criteria: sampleCriteria },
     { actor: { kind: "system" }, facts: {} },
   );
+
+type ScoreSelf = Parameters<typeof scoreSelf>;
+
+/** Adds the hidden field that names the scale which the page now shows. */
+export async function withShownScale(deps: ScoreSelf[0], request: ScoreSelf[1]): Promise<ScoreSelf[1]> {
+  const served = fillServedForm(await scoreSelf(deps, { ...request, method: "GET" }));
+  return { ...request, form: new URLSearchParams([...request.form, ["scale", served.get("scale") ?? ""]]) };
+}

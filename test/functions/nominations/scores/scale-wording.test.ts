@@ -4,7 +4,7 @@ import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aBloc, blocFixture, blocSeason } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
-import { sampleCriteria, seedScale } from "./scale-fixture.ts";
+import { sampleCriteria, seedScale, withShownScale } from "./scale-fixture.ts";
 
 const inBloc = { award: "FLAG_PROVINCE", seasonId: blocSeason.id, ownerId: "mau-1" } as const;
 
@@ -23,7 +23,7 @@ it.each([
   await deps.nominations.save({ after: draft, events: [] });
   const request = (fields?: Record<string, string>) => deps.request(officer, "/", fields, { id: draft.id });
   expect(parsePage(await scoreSelf(deps, request())).text).toContain(`trong ${group} sẽ kiểm tra`);
-  await scoreSelf(deps, request({ "points-thanh-lap-moi": "60", "points-cung-co": "35" }));
+  await scoreSelf(deps, await withShownScale(deps, request({ "points-thanh-lap-moi": "60", "points-cung-co": "35" })));
   const { text } = parsePage(await showDossier(deps, request()));
   expect(text).toContain(`thang điểm của ${group};`);
   expect(text).toContain(`Điểm theo thang của ${group}`);

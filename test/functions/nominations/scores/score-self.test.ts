@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
@@ -5,6 +6,7 @@ import { scoreSelf } from "#functions/nominations/scores/score-self.handler.ts";
 import { listCriterionFacts } from "#functions/nominations/scores/scores.messages.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { anAcceptedFile, aDraft, requiredFlagSlots } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -28,8 +30,9 @@ const submit = async () =>
     seat: signedInAs("hoa").seats[0]!,
     seenVersion: (await deps.nominations.find(id))!.version,
   });
+const scale = createHash("sha256").update(canonicalJson(sampleCriteria)).digest("hex");
 const score = async (fields: Readonly<Record<string, string>>) => {
-  const form = new URLSearchParams(fields);
+  const form = new URLSearchParams({ ...fields, scale });
   const reply = await scoreSelf(deps, aSignedInRequest(signedInAs("hoa"), { params: { id }, method: "POST", form }));
   return { status: reply.status, page: String(reply.body) };
 };
@@ -87,7 +90,12 @@ it("a unit's self-assessment replaces the score sheet file and is hashed with th
 
 it("totals the points that an unfinished sheet has just saved, and unfolds only the fields in use", async () => {
   const draft = await deps.nominations.save({ after: aDraft({ id: anId("n", 4) }), events: [] });
-  const form = new URLSearchParams({ "points-thanh-lap-moi": "61", "points-cung-co": "35", "reached-cung-co": "7" });
+  const form = new URLSearchParams({
+    scale,
+    "points-thanh-lap-moi": "61",
+    "points-cung-co": "35",
+    "reached-cung-co": "7",
+  });
   const { body } = await scoreSelf(
     deps,
     aSignedInRequest(signedInAs("hoa"), { params: { id: draft.id }, method: "POST", form }),
@@ -99,7 +107,7 @@ it("totals the points that an unfinished sheet has just saved, and unfolds only 
 
 it("counts the empty criteria in one line that leads to the first, and marks each", async () => {
   const draft = await deps.nominations.save({ after: aDraft({ id: anId("n", 5) }), events: [] });
-  const form = new URLSearchParams({ "reached-cung-co": "7" });
+  const form = new URLSearchParams({ scale, "reached-cung-co": "7" });
   const { body } = await scoreSelf(
     deps,
     aSignedInRequest(signedInAs("hoa"), { params: { id: draft.id }, method: "POST", form }),
@@ -131,7 +139,7 @@ it("shows both versions when scores were saved in another tab, and saves nothing
         aSignedInRequest(signedInAs("hoa"), {
           params: { id: other.id },
           method: fields ? "POST" : "GET",
-          form: new URLSearchParams(fields),
+          form: new URLSearchParams({ ...fields, scale }),
         }),
       ),
     );
@@ -154,7 +162,7 @@ it.each([
   const request = aSignedInRequest(signedInAs("hoa"), {
     params: { id: before.id },
     method: "POST",
-    form: new URLSearchParams(fields),
+    form: new URLSearchParams({ ...fields, scale }),
   });
   const { status, body } = await loseRace(deps, [deps.nominations, "save"], submitMeanwhile, () =>
     handle(deps, request),

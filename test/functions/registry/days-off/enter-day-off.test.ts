@@ -177,9 +177,4 @@ describe("extending a vote to a day off", () => {
     await extend({ warnedOf: warned.hidden("warnedOf") });
     expect(await closingDay()).toBe(tuesday);
   });
-
-  it("needs no second request from an earlier release's client", async () => {
-    await extend({});
-    expect(await closingDay()).toBe(tuesday);
-  });
 });

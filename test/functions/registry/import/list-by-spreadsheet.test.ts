@@ -187,7 +187,7 @@ describe("a province's list of cooperatives as a spreadsheet", () => {
     const { path } = await lists.upload("lan", many);
     await lists.review("lan", path, reason);
     expect(await lists.download("lan")).toHaveLength(3);
-    const renamed = { name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
+    const renamed = { kind: "cooperative", name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
     await editOrganisation(
       deps,
       aSignedInRequest(signedInAs("lan"), {

@@ -72,7 +72,7 @@ describe("reloading a changed registry file", () => {
       const request = aSignedInRequest(signedInAs("desk"), { method: "POST", params, form });
       expect((await route(request)).status).toBe(303);
     };
-    const ended = { name: "HTX Tên Mới", place: "", until: "2022-10-09", reason: "Giải thể" };
+    const ended = { kind: "cooperative", name: "HTX Tên Mới", place: "", until: "2022-10-09", reason: "Giải thể" };
     await send((input) => editOrganisation(deps, input), { organisation: "htx-khac" }, new URLSearchParams(ended));
     const form = new URLSearchParams({ name: cluster!.name, leader: "lm-kon-tum" });
     for (const member of cluster!.members) form.append("members", member);

@@ -179,7 +179,7 @@ it("keeps a unit's contact when a form lacks its fields, and removes it when the
   await load(list);
   const id = String((await readNewUnits()).find(({ name }) => name === "Rạng Đông")?.id);
   const correct = async (fields: Record<string, string>) => {
-    const form = new URLSearchParams({ name: "Rạng Đông", reason: "Rà soát lại", ...fields });
+    const form = new URLSearchParams({ kind: "cooperative", name: "Rạng Đông", reason: "Rà soát lại", ...fields });
     const request = { method: "POST", params: { organisation: id }, form } as const;
     await editOrganisation(deps, aSignedInRequest(signedInAs("lan"), request));
     const unit = await deps.registry.findOrganisation(id);

@@ -48,7 +48,7 @@ const today = () => toLocalDate(deps.clock.now());
 
 async function editUnit(fields: Record<string, string>) {
   const [unit] = await listUnits();
-  const form = new URLSearchParams({ name: "HTX Tân Lập", reason: "Theo công văn", ...fields });
+  const form = new URLSearchParams({ kind: "cooperative", name: "HTX Tân Lập", reason: "Theo công văn", ...fields });
   const request = { method: "POST", params: { organisation: String(unit?.id) }, form } as const;
   expect((await editOrganisation(deps, aSignedInRequest(signedInAs("lan"), request))).status).toBe(303);
 }

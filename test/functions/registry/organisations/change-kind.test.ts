@@ -16,18 +16,11 @@ const save = async (fields: Record<string, string>) => {
   const form = { name: "HTX Pô Kô", reason: "Nhập nhầm loại", ...fields };
   return parsePage(await editOrganisation(deps, visitNational("lan", { params: { organisation: id }, form })));
 };
-const findKind = async () => (await deps.registry.findOrganisation(id))?.kind;
 
 it("changes a unit's kind although it has an imported award, and lists the unit once", async () => {
   expect((await save({ kind: "credit-fund" })).status).toBe(303);
   const listed = (await deps.registry.listOrganisations("Kon Tum", "2022-10-10")).filter((unit) => unit.id === id);
   expect(listed).toMatchObject([{ kind: "credit-fund" }]);
-});
-
-it("keeps the kind when an older client sends none", async () => {
-  await save({ kind: "cooperative-union" });
-  expect((await save({ place: "xã Đăk Hà" })).status).toBe(303);
-  expect(await findKind()).toBe("cooperative-union");
 });
 
 it("never turns a unit into an alliance", async () => {

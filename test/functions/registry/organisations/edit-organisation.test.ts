@@ -102,7 +102,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
   it("merges into the successor whose accents were typed, and refuses an ambiguous one", async () => {
     await requestOrganisation({ ...namYang, name: "HTX Đông Phú" });
     await requestOrganisation({ ...namYang, name: "HTX Đồng Phú", distinct: "yes" });
-    const ending = { name: "HTX Pô Kô", until: "2022-10-31", reason: "Sáp nhập" };
+    const ending = { kind: "cooperative", name: "HTX Pô Kô", until: "2022-10-31", reason: "Sáp nhập" };
     const merge = (heir: string) => requestOrganisation({ ...ending, heir }, "htx-po-ko");
     expect((await merge("htx dong phu")).status).toBe(422);
     for (const heir of ["HTX Đồng Phú", "HTX Đông Phú"]) {
@@ -115,7 +115,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
   it("merges into a successor named by its id, if that is another unit of the province", async () => {
     const { headers } = await requestOrganisation(namYang);
     const [id = ""] = /o-\w{16}/u.exec(headers?.["location"] ?? "") ?? [];
-    const ending = { name: "HTX Pô Kô", until: "2022-10-31", reason: "Sáp nhập" };
+    const ending = { kind: "cooperative", name: "HTX Pô Kô", until: "2022-10-31", reason: "Sáp nhập" };
     const merge = (heir: string) => requestOrganisation({ ...ending, heir }, "htx-po-ko");
     const unit = await deps.registry.findOrganisation(id);
     const organisations = [
@@ -137,8 +137,11 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
   });
 
   it("corrects one, with a reason that is logged", async () => {
-    expect((await requestOrganisation({ name: "HTX Pô Kô mới", place: "", until: "" }, "htx-po-ko")).status).toBe(422);
-    const fields = { name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
+    expect(
+      (await requestOrganisation({ kind: "cooperative", name: "HTX Pô Kô mới", place: "", until: "" }, "htx-po-ko"))
+        .status,
+    ).toBe(422);
+    const fields = { kind: "cooperative", name: "HTX Pô Kô mới", place: "", until: "", reason: "Đổi tên" };
     expect((await requestOrganisation(fields, "htx-po-ko")).status).toBe(303);
     expect(await deps.registry.findOrganisation("htx-po-ko")).toMatchObject({
       name: "HTX Pô Kô mới",
@@ -156,7 +159,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
     const before = await loadAwards("HTX Pô Kô");
     expect(before.map(({ award, nominee }) => [award, nominee])).toContainEqual(["MERIT_BCH", "HTX Pô Kô"]);
     for (const name of ["HTX Pô Kô mới", "HTX Pô Kô xanh"])
-      await requestOrganisation({ name, place: "", until: "", reason: "Đổi tên" }, "htx-po-ko");
+      await requestOrganisation({ kind: "cooperative", name, place: "", until: "", reason: "Đổi tên" }, "htx-po-ko");
     expect(await loadAwards("HTX Pô Kô xanh")).toEqual(before);
   });
 
@@ -164,7 +167,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
     const added = await requestOrganisation({ ...namYang, registrationNumber: "6100 123 456" });
     const heir = added.headers?.["location"]?.match(/o-[0-9a-f]+/)?.[0] ?? "";
     const awards = () => loadPastAwards(deps, { kind: "collective", organisationId: heir, name: "HTX Nam Yang" });
-    const ending = { name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Sáp nhập" };
+    const ending = { kind: "cooperative", name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Sáp nhập" };
     for (const wrong of [{ heir: "HTX Không có" }, { heir: "HTX Pô Kô" }, { heir, until: "" }])
       expect((await requestOrganisation({ ...ending, ...wrong }, "htx-po-ko")).status).toBe(422);
     for (const named of ["hợp tác xã nam yang", "6100123456"]) {
@@ -177,7 +180,7 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
   });
 
   it("cannot end one with dossiers in progress", async () => {
-    const fields = { name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Giải thể" };
+    const fields = { kind: "cooperative", name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Giải thể" };
     await deps.nominate(1, { ownerId: "htx-po-ko" });
     expect(String((await requestOrganisation(fields, "htx-po-ko")).body)).toContain("còn hồ sơ đang xét");
     expect((await requestOrganisation({ ...fields, name: "HTX khác" }, "htx-khac")).status).toBe(303);

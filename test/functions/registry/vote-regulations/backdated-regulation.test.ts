@@ -12,6 +12,8 @@ const start = async () => {
   const propose = (fields: Record<string, string>) => {
     const form = new URLSearchParams({
       issuer: "Chính phủ",
+      date: "15/08/2022",
+      subject: "Quy định về thi đua, khen thưởng",
       note: "Theo Công báo",
       passing: "percent",
       percent: "75",

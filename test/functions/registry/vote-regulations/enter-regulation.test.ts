@@ -29,6 +29,8 @@ afterAll(() => deps.close());
 const regulationForm = {
   number: "45/QĐ-LMHTXVN",
   issuer: "Liên minh Hợp tác xã Việt Nam",
+  date: "01/10/2022",
+  subject: "Ban hành Quy chế thi đua, khen thưởng",
   from: "2022-10-20",
   note: "https://vca.example/45",
   passing: "percent",
@@ -142,7 +144,7 @@ describe("entering a regulation, in order", { shuffle: false }, () => {
       const cited = "Quyết định số 45/QĐ-LMHTXVN";
       const [before, after] = documents.map(({ bases, threshold }) => [...bases, ...threshold].join());
       expect(before).not.toContain(cited);
-      expect(after).toContain(`Căn cứ ${cited} của Liên minh Hợp tác xã Việt Nam`);
+      expect(after).toContain(`Căn cứ ${cited} ngày 01 tháng 10 năm 2022 của Liên minh Hợp tác xã Việt Nam`);
       expect(after).toContain(`theo ${cited}`);
       const log = String((await showSeatLog(deps, aSignedInRequest(signedInAs("admin")))).body);
       expect(log).toContain("Đã đồng ý quy định mới về bỏ phiếu");

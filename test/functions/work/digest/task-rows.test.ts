@@ -80,13 +80,6 @@ it("shows an objection behind 200 dossiers, and gives ten of each list with thei
   expect(countHtmlWords(mail)).toBeLessThanOrEqual(600);
 });
 
-it("only counts an older review in the text, so that a program still finds that review's own email", () => {
-  const mail = digestOf([], [aTask("review", 1, { ...old, ...dueOn("07") }), aTask("review", 2)]);
-  expect(listRowNames(mail)).toEqual(named(1, 2));
-  expect(mail.text).not.toContain("Số 1");
-  expect(unwrap(mail)).toContain("QUÁ HẠN Còn 1 hồ sơ chờ ý kiến.");
-});
-
 it("gives a people list one row, which opens the list", () => {
   const listId = anId("l", 1);
   const people = numbers(4)

@@ -3,10 +3,9 @@ import { anId } from "#test/support/a-session.ts";
 import { aTask, countHtmlWords, digestOf, dueOn, numbers, old, unwrap } from "./sample-digests.ts";
 import { buildSampleNotices } from "./sample-notices.ts";
 
-it("names an older review if it is the only one, because the email's link then takes its answer", () => {
-  const { text, link } = digestOf([], [aTask("review", 1, old), aTask("objection", 2)]);
-  expect(link?.soleReview).toBeDefined();
-  expect(text).toContain("HTX Số 1");
+it("names a reviewer's older reviews beside a new one", () => {
+  const { text } = digestOf([], [aTask("review", 1, old), aTask("review", 2, old), aTask("review", 3)]);
+  expect(text.match(/HTX Số \d/gu)?.toSorted()).toEqual(["HTX Số 1", "HTX Số 2", "HTX Số 3"]);
 });
 
 it("names a new dossier behind ten that are nearly due", () => {

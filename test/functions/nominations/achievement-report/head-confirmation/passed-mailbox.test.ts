@@ -76,7 +76,8 @@ const openLink = async (token: string, fields?: Record<string, string>) =>
   parsePage(await confirmReport(deps, linkRequestBuilder("report")(token, fields)));
 
 async function confirmAndReadSigner(token: string): Promise<string | undefined> {
-  await openLink(token, { seen: (await openLink(token)).hidden("seen"), consent: "yes" });
+  const { hidden } = await openLink(token);
+  await openLink(token, { seen: hidden("seen"), documents: hidden("documents"), consent: "yes" });
   const letter = (await deps.nominations.listFiles(id)).find(({ slot }) => slot === "submission-letter");
   return letter?.state === "accepted" ? letter.confirmed?.by : undefined;
 }

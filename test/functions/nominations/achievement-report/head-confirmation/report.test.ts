@@ -69,7 +69,11 @@ const answers = {
   "members-before": "30",
   revenue: "3.200",
 };
-const readSeenField = ({ html }: { readonly html: string }) => /name="seen" value="(\w+)"/u.exec(html)?.[1] ?? "";
+/** Reads the hidden fields that say which text and which documents a page showed. */
+const readSeenFields = (page: ReturnType<typeof parsePage>) => ({
+  seen: page.hidden("seen"),
+  documents: page.hidden("documents"),
+});
 const readShownField = ({ html }: { readonly html: string }) => /name="shown" value="(\d+)"/u.exec(html)?.[1] ?? "";
 const generatedDocuments = async () =>
   (await deps.nominations.listFiles(id)).filter(
@@ -94,7 +98,7 @@ it("generates the letter from the merit line alone, if the unit uploaded its rep
   const page = await openLink(token);
   expect(page.text).toMatch(/Đọc tờ trình.*Liên kết 45 hộ nuôi ong/u);
   expect(page.text).not.toContain("Đọc báo cáo");
-  await openLink(token, { seen: readSeenField(page), consent: "yes" });
+  await openLink(token, { ...readSeenFields(page), consent: "yes" });
   expect((await openLink(token)).text).toContain("Giấy tờ đã vào hồ sơ");
   expect((await callPage(manageReportConfirmation)).text).not.toMatch(/hai giấy tờ/iu);
   expect((await generatedDocuments()).map(({ name }) => name).toSorted()).toEqual([
@@ -193,7 +197,7 @@ describe("the report and the letter of a unit", () => {
 
   it("are added to the dossier once when an officer who is the head confirms them", async () => {
     await callPage(describeNomination, answers);
-    const fields = { who: "me", seen: readSeenField(await callPage(manageReportConfirmation)) };
+    const fields = { who: "me", ...readSeenFields(await callPage(manageReportConfirmation)) };
     expect((await callPage(manageReportConfirmation, fields)).location).toBe(`${nominationPath}?said=confirmed`);
     const generated = await generatedDocuments();
     expect(generated.map(({ slot }) => slot).toSorted()).toEqual(["achievement-report", "submission-letter"]);
@@ -207,14 +211,14 @@ describe("the report and the letter of a unit", () => {
     const takeDrawnWith = (text: string) =>
       drawn.mock.calls.splice(0).filter(([{ signature }]) => signature.hint?.includes(text));
     await callPage(describeNomination, answers);
-    const seen = readSeenField(await callPage(manageReportConfirmation));
-    await callPage(manageReportConfirmation, { who: "me", seen });
+    const seen = readSeenFields(await callPage(manageReportConfirmation));
+    await callPage(manageReportConfirmation, { who: "me", ...seen });
     expect(takeDrawnWith(`bằng tài khoản ${signedInAs("hoa").person.email}`)).toHaveLength(2);
 
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
     await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
-    await openLink(token, { seen: readSeenField(await openLink(token)) });
+    await openLink(token, readSeenFields(await openLink(token)));
     expect(takeDrawnWith("qua liên kết gửi tới khai@htx.example")).toHaveLength(2);
   });
 
@@ -262,7 +266,7 @@ describe("the report and the letter of a unit", () => {
     ]);
     expect((await callPage(showDossier)).text).toContain("A Khai trả lại báo cáo để sửa");
     expect(await generatedDocuments()).toEqual([]);
-    await openLink(token, { seen: readSeenField(page) });
+    await openLink(token, readSeenFields(page));
     expect((await deps.nomination(1)).head?.returned).toBeUndefined();
     const done = await openLink(token);
     expect(done.statuses.join()).toContain("Đã xác nhận");
@@ -281,13 +285,14 @@ describe("the report and the letter of a unit", () => {
     expect(early.text).not.toContain("Ai đứng đầu");
     await callPage(manageReportConfirmation, director);
     expect(tokens(), "no confirmation is requested without the points").toEqual([]);
-    const points = { "points-thanh-lap-moi": "55", "points-cung-co": "35" };
+    const scale = (await callPage(scoreSelf)).hidden("scale");
+    const points = { scale, "points-thanh-lap-moi": "55", "points-cung-co": "35" };
     await callPage(scoreSelf, points);
     await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
     const page = await openLink(token);
     expect(page.text).toContain("Tổng số điểm: 90 trên 100.");
-    await openLink(token, { seen: readSeenField(page) });
+    await openLink(token, readSeenFields(page));
     expect(await generatedDocuments()).toHaveLength(2);
     await callPage(scoreSelf, points);
     expect(await generatedDocuments(), "the same points change nothing").toHaveLength(2);
@@ -299,15 +304,15 @@ describe("the report and the letter of a unit", () => {
     await callPage(describeNomination, answers);
     await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
-    const seen = readSeenField(await openLink(token));
-    await openLink(token, { seen });
+    const seen = readSeenFields(await openLink(token));
+    await openLink(token, seen);
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
     expect(await generatedDocuments()).toEqual([]);
     expect((await callPage(manageReportConfirmation)).statuses.join()).toContain("Cần xác nhận lại");
-    expect((await openLink(token, { seen })).status).toBe(409);
+    expect((await openLink(token, seen)).status).toBe(409);
     expect(await generatedDocuments()).toEqual([]);
     const again = await openLink(token);
-    await openLink(token, { seen: readSeenField(again) });
+    await openLink(token, readSeenFields(again));
     expect(await generatedDocuments()).toHaveLength(2);
   });
 
@@ -316,7 +321,7 @@ describe("the report and the letter of a unit", () => {
     await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
     expect((await callPage(collectFiles)).text).toContain("Đang chờ A Khai xác nhận");
-    await openLink(token, { seen: readSeenField(await openLink(token)) });
+    await openLink(token, readSeenFields(await openLink(token)));
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
     for (const page of [showDossier, collectFiles]) {
       const { text } = await callPage(page);
@@ -338,7 +343,7 @@ describe("the report and the letter of a unit", () => {
     await callPage(manageReportConfirmation, director);
     expect((await callPage(describeNomination)).text).not.toContain(warning);
     const [token = ""] = tokens();
-    await openLink(token, { seen: readSeenField(await openLink(token)) });
+    await openLink(token, readSeenFields(await openLink(token)));
     expect((await callPage(describeNomination)).text).toContain(warning);
 
     await callPage(describeNomination, { methods: "Tưới nhỏ giọt, 12 ha." });
@@ -357,7 +362,7 @@ describe("the report and the letter of a unit", () => {
     await callPage(describeNomination, answers);
     await callPage(manageReportConfirmation, {
       who: "me",
-      seen: readSeenField(await callPage(manageReportConfirmation)),
+      ...readSeenFields(await callPage(manageReportConfirmation)),
     });
     const before = await deps.nomination(1);
     const returned = {
@@ -382,7 +387,7 @@ describe("the report and the letter of a unit", () => {
     expect((await next())?.getAttribute("href")).toBe(`${nominationPath}/report`);
     await callPage(manageReportConfirmation, {
       who: "me",
-      seen: readSeenField(await callPage(manageReportConfirmation)),
+      ...readSeenFields(await callPage(manageReportConfirmation)),
     });
     expect((await next())?.getAttribute("for")).toBe("minutes-file");
   });
@@ -439,7 +444,7 @@ describe("a request that dies after its save", () => {
   ] as const)("has queued the officer's email %s", async (kind, fields) => {
     await callPage(manageReportConfirmation, director);
     const [token = ""] = tokens();
-    const request = reportLinkRequest(token, { ...fields, seen: readSeenField(await openLink(token)) });
+    const request = reportLinkRequest(token, { ...fields, ...readSeenFields(await openLink(token)) });
     await cutOff(deps, "nominations.save", (dying) => confirmReport(dying, request));
     expect(await listQueuedRecipients(kind)).toEqual(["hoa"]);
   });
