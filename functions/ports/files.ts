@@ -8,6 +8,8 @@ import type { DroppedUpload } from "#schemas/files/received-file.ts";
 import type { UploadTarget } from "#schemas/files/upload-key.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 
+type OpinionUploadTarget = Pick<OpinionScan, "personId" | "sessionId" | "uploadedBy">;
+
 /** A presigned form that the browser posts directly to S3. */
 export type UploadForm = {
   readonly url: string;
@@ -50,14 +52,11 @@ export type DossierFileStore = {
    * Creates a form for the scan of an absent member's written opinion. With `add`, the upload is an additional page.
    */
   readonly createOpinionUploadForm: (
-    sessionId: Id,
-    personId: string,
+    target: OpinionUploadTarget & { readonly uploadedBy: string },
     returnTo: string,
     mode?: "add",
   ) => Promise<UploadForm>;
-  readonly parseOpinionKey: (
-    key: string,
-  ) => { readonly sessionId: Id; readonly personId: string; readonly isExtraPage: boolean } | undefined;
+  readonly parseOpinionKey: (key: string) => (OpinionUploadTarget & { readonly isExtraPage: boolean }) | undefined;
   /** Downloads an upload or a stored file. Returns undefined if that version does not exist. */
   readonly download: (key: string, versionId: string) => Promise<UploadedFile | "too-large" | undefined>;
   /** Stores the exact bytes that were inspected, and returns their S3 key and version. */

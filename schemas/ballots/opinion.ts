@@ -25,7 +25,13 @@ export const maxOpinionFiles = 10;
 export const PinnedScan = ScanFile.extend({ laterPages: z.array(ScanFile).optional() });
 export type PinnedScan = z.infer<typeof PinnedScan>;
 
-const receiptFields = { sessionId: Id, personId: Slug, receivedAt: Instant };
+const receiptFields = {
+  sessionId: Id,
+  personId: Slug,
+  receivedAt: Instant,
+  /** The first reader, who alone opens it until she names the second. Absent before data format 20. */
+  uploadedBy: Slug.optional(),
+};
 
 /** An uploaded scan of an absent member's written opinion, accepted or refused by the file check. */
 export const OpinionScan = z.discriminatedUnion("state", [

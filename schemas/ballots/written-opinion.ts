@@ -34,6 +34,8 @@ export const WrittenOpinion = z.object({
   scan: PinnedScan,
   /** The first transcription, by the person who runs the session. */
   entered: StoredTranscription,
+  /** Everybody who was named to read it second, oldest first. Only the last may. Absent before data format 20. */
+  secondReaders: z.array(z.object({ personId: Slug, namedBy: Slug, at: Instant })).optional(),
   /** The second transcription, by a person who has not seen the first. Dropped once both match. */
   compared: StoredTranscription.optional(),
   /** Nominees on which the two transcriptions differ. */

@@ -80,8 +80,8 @@ export function s3DossierFiles(Bucket: string, random: Random, proxyOrigin?: str
       createIndexedForm({ nominationId, slot, replaces }, returnTo),
     createAnswerUploadForm: (nominationId, question, returnTo) =>
       createIndexedForm({ nominationId, slot: "evidence", question }, returnTo),
-    createOpinionUploadForm: (sessionId, personId, returnTo, mode) =>
-      createForm(`incoming/${sessionId}/${personId}/${random.id("f")}${mode ? "/add" : ""}`, returnTo),
+    createOpinionUploadForm: ({ sessionId, personId, uploadedBy }, returnTo, mode) =>
+      createForm(`incoming/${sessionId}/${personId}/${random.id("f")}/by/${uploadedBy}${mode ? "/add" : ""}`, returnTo),
 
     parseOpinionKey: (key) => {
       const [folder, session, person, file, ...rest] = key.split("/");
@@ -89,10 +89,12 @@ export function s3DossierFiles(Bucket: string, random: Random, proxyOrigin?: str
       if (person === "minutes") return;
       const sessionId = Id.safeParse(session);
       const personId = Slug.safeParse(person);
-      const isExtraPage = rest.join("/") === "add";
-      if (folder !== "incoming" || (rest.length > 0 && !isExtraPage) || !Id.safeParse(file).success) return;
+      // A form from before data format 20 names no uploader.
+      const ending = /^(?:\/by\/([^/]+))?(\/add)?$/u.exec(["", ...rest].join("/"));
+      if (folder !== "incoming" || !ending || !Id.safeParse(file).success) return;
       if (!sessionId.success || parseIdKind(sessionId.data) !== "session" || !personId.success) return;
-      return { sessionId: sessionId.data, personId: personId.data, isExtraPage };
+      const uploadedBy = Slug.safeParse(ending[1]).data;
+      return { sessionId: sessionId.data, personId: personId.data, uploadedBy, isExtraPage: ending[2] !== undefined };
     },
 
     parseUploadKey,

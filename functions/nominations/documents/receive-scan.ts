@@ -13,7 +13,7 @@ type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinion
 /** Inspects a scanned written opinion and stores it for its voter while the session is open. Idempotent. */
 export async function receiveOpinionScan(
   deps: Pick<Deps, "clock" | "files" | "findSignatureFault" | "inspector" | "opinionScans" | "sessions">,
-  { sessionId, personId, isExtraPage }: OpinionUploadTarget,
+  { sessionId, personId, uploadedBy, isExtraPage }: OpinionUploadTarget,
   id: Id,
   event: { readonly key: string; readonly versionId: string },
   scanRefusal?: EarlyRefusalReason,
@@ -36,6 +36,7 @@ export async function receiveOpinionScan(
     sessionId,
     personId,
     receivedAt: deps.clock.now(),
+    ...(uploadedBy !== undefined && { uploadedBy }),
     id,
     ...inspected,
   };
@@ -51,7 +52,9 @@ async function addPage({ opinionScans }: Pick<Deps, "opinionScans">, page: Opini
   const existing = scans.find(({ id }) => id === page.id);
   if (existing) return { outcome: existing.state };
 
-  const current = scans.findLast((scan) => scan.state === "accepted");
+  // Adding a page to a colleague's scan would open its other pages.
+  const ownScans = scans.filter(({ uploadedBy }) => uploadedBy === undefined || uploadedBy === page.uploadedBy);
+  const current = ownScans.findLast((scan) => scan.state === "accepted");
   const scan = current ? appendPage(page, current) : page;
   if (current && scan.state === "accepted") await opinionScans.saveContinued(scan, current.id);
   else await opinionScans.save(scan);
@@ -62,15 +65,15 @@ async function addPage({ opinionScans }: Pick<Deps, "opinionScans">, page: Opini
 function appendPage(page: OpinionScan, current: Extract<OpinionScan, { state: "accepted" }>): OpinionScan {
   if (page.state === "refused") return page;
 
-  const { sessionId, personId, receivedAt, state: _state, ...file } = page;
+  const { sessionId, personId, receivedAt, uploadedBy, state: _state, ...file } = page;
+  const upload = { sessionId, personId, receivedAt, ...(uploadedBy !== undefined && { uploadedBy }) };
   const laterPages = [...(current.laterPages ?? []), file];
   const { id, name } = file;
-  if (laterPages.length >= maxOpinionFiles)
-    return { sessionId, personId, receivedAt, id, name, state: "refused", reason: "too-many-pages" };
+  if (laterPages.length >= maxOpinionFiles) return { ...upload, id, name, state: "refused", reason: "too-many-pages" };
 
   // Scans are ordered by this time, and the page that is saved last may have been received first.
   const afterCurrent = new Date(Date.parse(current.receivedAt) + 1).toISOString();
-  return { ...current, id, receivedAt: receivedAt > afterCurrent ? receivedAt : afterCurrent, laterPages };
+  return { ...current, ...upload, id, receivedAt: receivedAt > afterCurrent ? receivedAt : afterCurrent, laterPages };
 }
 
 /** Refuses Word files: an opinion must be a scan or photograph of a signed page, not editable text. */

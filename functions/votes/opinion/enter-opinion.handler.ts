@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findJustReceived, uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -10,33 +11,32 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
 import { frameable, htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
 import { page } from "#functions/serving/page.ts";
-import type { OpinionScan, PinnedScan } from "#schemas/ballots/opinion.ts";
-import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
+import type { PinnedScan } from "#schemas/ballots/opinion.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
-import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { ballotForm, parseBallotAnswers } from "../ballot/ballot-form.rules.ts";
 import { toBallotInput } from "../ballot/groups/groups.rules.ts";
 import { loadBallotPaper } from "../ballot/groups/load-ballot-paper.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
-import { loadSessionForOpinions } from "../session/find-session.ts";
 import {
   type OpinionRequest,
   type OpinionContext,
   statusForReader,
+  loadOpinionContext,
   loadOwnReading,
+  loadSecondReaderChoice,
   loadScanUploads,
   scanOwnerId,
 } from "./opinion-context.ts";
 import { OpinionStatusPage } from "./opinion-status.page.tsx";
 import { opinionMessages } from "./opinion.messages.ts";
 import { OpinionPage } from "./opinion.page.tsx";
-import { getOpinionStatus, isOwnOpinion } from "./opinion.rules.ts";
+import { getOpinionStatus } from "./opinion.rules.ts";
 import { recordReading } from "./record-reading.ts";
+import { replaceSecondReader } from "./replace-second-reader.ts";
 import { getRequestedScanPage } from "./scan-pages.rules.ts";
 
 const dependencies = [
@@ -73,33 +73,21 @@ export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionReque
   if (absenceRuleFor(session).written !== "counted") return seeOther(routes.sessionOpinions(session.id));
 
   const obstacle = findEntryObstacle(context, now);
+  const isNaming = request.form.get("step") === "second";
+  if (isNaming && (obstacle === undefined || obstacle === "late")) return answerNaming(deps, context);
   if (obstacle) return showEntryObstacle(deps, context, obstacle);
   return request.method === "POST" ? handleOpinionPost(deps, context) : showOpinionForm(deps, context, {}, 200);
 }
 
-async function loadOpinionContext(deps: OpinionDeps, request: OpinionRequest): Promise<OpinionContext> {
-  const { viewer, params } = request;
-  const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
-  const voters = roundVoters(withCurrentHolders(session), session.round);
-  const member = voters.find(({ personId }) => personId === params.person);
-  if (!member) throw new NotFound(`The requested person is not a voter in session ${session.id}`);
-
-  const opinion = await deps.ballotBoxes.findOpinion(session.id, session.round, member.personId);
-  if (reader === "compares" && (!opinion || isOwnOpinion(member, viewer.person))) {
-    throw new NotFound(`The viewer has no written opinion to check for this member in session ${session.id}`);
-  }
-
-  const scans = reader === "enters" ? await deps.opinionScans.listByMember(session.id, member.personId) : [];
-  const isAgreed = opinion?.ready !== undefined;
-  const scan = isAgreed ? opinion.scan : (latestScanOfRound(session, scans) ?? opinion?.scan);
-  return { request, session, member, reader, opinion, scans, scan };
-}
-
 const takesBallots = ({ state, closesAt }: Session, now: Instant): boolean => state === "open" && closesAt > now;
 
-type EntryObstacle = "closed" | "agreed" | "late";
+type EntryObstacle = "closed" | "agreed" | "late" | "replaced";
 
-function findEntryObstacle({ session, reader, opinion }: OpinionContext, now: Instant): EntryObstacle | undefined {
+function findEntryObstacle(
+  { session, reader, opinion, isReplaced }: OpinionContext,
+  now: Instant,
+): EntryObstacle | undefined {
+  if (isReplaced) return "replaced";
   if (!takesBallots(session, now)) return "closed";
   if (opinion && getOpinionStatus(opinion) === "agreed") return "agreed";
 
@@ -109,49 +97,49 @@ function findEntryObstacle({ session, reader, opinion }: OpinionContext, now: In
 }
 
 async function showEntryObstacle(deps: OpinionDeps, context: OpinionContext, status: EntryObstacle): Promise<Reply> {
-  const { request, session, member, opinion } = context;
-  const { method, pageContext, viewer } = request;
-  const hasReadScan = opinion !== undefined && readerIds(opinion).includes(viewer.person.id);
+  const { request, session, member } = context;
+  const { method, pageContext } = request;
+  const scan = findVisibleScan(context, false);
 
   const props = {
     session,
     member,
     opinionStatus: { status },
-    scan: hasReadScan ? { href: `${pagePathname(pageContext)}/scan`, scan: opinion.scan } : undefined,
+    scan: scan && { href: `${pagePathname(pageContext)}/scan`, scan },
+    secondReader: status === "late" ? await loadSecondReaderChoice(deps, context) : undefined,
     uploadStatus: await loadScanUploads(deps, context, false),
   };
   return htmlReply(pageContext, OpinionStatusPage, props, method === "POST" ? 409 : 200);
 }
 
-/** Scans are stored without their round. One from before the last count is an earlier round's secret vote. */
-function latestScanOfRound({ results, round }: Session, scans: readonly OpinionScan[]): PinnedScan | undefined {
-  const previousCountAt = results.find((result) => result.round === round - 1)?.countedAt ?? "";
-  const last = scans.findLast(({ state, receivedAt }) => state === "accepted" && receivedAt > previousCountAt);
-  if (last?.state !== "accepted") return undefined;
-  const { sessionId: _session, personId: _person, receivedAt: _at, state: _state, ...pin } = last;
-  return pin;
+/** Once no reading is needed, the scan is that of the opinion, and opens only to those who have read it. */
+function findVisibleScan({ request, opinion, scan }: OpinionContext, isOpen: boolean): PinnedScan | undefined {
+  const needsReading = isOpen && opinion?.ready === undefined;
+  if (needsReading) return scan;
+  return [opinion?.entered.by, opinion?.compared?.by].includes(request.viewer.person.id) ? opinion?.scan : undefined;
 }
 
-/**
- * Redirects to the scan. Anybody who could become a reader may see it while a reading is needed, so that the opinion
- * does not lapse when one person is away. After that, only its two readers may.
- */
 async function redirectToScan(
   deps: Pick<Deps, "files" | "readWordText">,
-  { request, opinion, scan }: OpinionContext,
+  context: OpinionContext,
   isOpen: boolean,
 ): Promise<Reply> {
-  const needsReading = isOpen && opinion?.ready === undefined;
-  const mayView = needsReading || readerIds(opinion).includes(request.viewer.person.id);
-  if (!scan || !mayView) throw new NotFound("The scan does not exist or is not visible to the viewer");
+  const { request } = context;
+  const scan = findVisibleScan(context, isOpen);
+  if (!scan) throw new NotFound("The scan does not exist or is not visible to the viewer");
   const file = getRequestedScanPage(scan, request.query);
   return fileOpenerFor(deps, request)(file, await deps.files.createViewUrl(file));
 }
 
-const readerIds = (opinion: WrittenOpinion | undefined): (string | undefined)[] => [
-  opinion?.entered.by,
-  opinion?.compared?.by,
-];
+/** Naming somebody else takes no time from the member, so it stays possible until closing. */
+async function answerNaming(deps: OpinionDeps, context: OpinionContext): Promise<Reply> {
+  const { request, session, member } = context;
+  const choice = await loadSecondReaderChoice(deps, context);
+  if (choice?.chosenId === undefined) return showOpinionForm(deps, context, {}, 422);
+
+  await replaceSecondReader(deps, session, member, { personId: choice.chosenId, namedBy: request.viewer.person.id });
+  return seeOther(pagePathname(request.pageContext));
+}
 
 type FormProps = Partial<
   Pick<Parameters<typeof OpinionPage>[0], "form" | "differences" | "notOffered" | "scanReplaced">
@@ -169,6 +157,7 @@ async function showOpinionForm(
   const { pageContext, query } = request;
   const pagePath = routes.sessionOpinion(session.id, member.personId);
   const returnUrl = `${deps.publicUrl}${pagePath}?${uploadReturnQuery("scan", scans)}`;
+  const target = { sessionId: session.id, personId: member.personId, uploadedBy: request.viewer.person.id };
   const paper = await loadBallotPaper(deps, session, member, request.form);
   const form =
     formProps.form ??
@@ -188,9 +177,10 @@ async function showOpinionForm(
       scan,
       paper,
       standing: statusForReader(context),
+      secondReader: await loadSecondReaderChoice(deps, context),
       ...(reader === "enters" && {
-        upload: await deps.files.createOpinionUploadForm(session.id, member.personId, returnUrl),
-        addPage: await deps.files.createOpinionUploadForm(session.id, member.personId, returnUrl, "add"),
+        upload: await deps.files.createOpinionUploadForm(target, returnUrl),
+        addPage: await deps.files.createOpinionUploadForm(target, returnUrl, "add"),
       }),
       ...formProps,
       form,
@@ -218,15 +208,28 @@ async function handleOpinionPost(deps: OpinionDeps, context: OpinionContext): Pr
   if (uploads && uploads.pending.length > 0) return showOpinionForm(deps, context, { form: parsed.form }, 409);
 
   const scanReplaced = scan?.id !== form.get("scan");
-  if (!scan || scanReplaced || parsed.outcome !== "complete") {
+  const secondReader = await loadSecondReaderChoice(deps, context);
+  if (!scan || scanReplaced || parsed.outcome !== "complete" || secondReader?.form.errors.length) {
     return showOpinionForm(deps, context, { form: parsed.form, scanReplaced }, 422);
   }
 
   const by = viewer.person.id;
   const { answers } = parsed;
-  const result = await recordReading(deps, session, { member, scan, reader, by, answers });
+  const secondReaderId = secondReader?.chosenId;
+  const result = await recordReading(deps, session, { member, scan, reader, by, answers, secondReaderId });
+  return showReadingResult(deps, context, result, parsed.form);
+}
+
+async function showReadingResult(
+  deps: OpinionDeps,
+  context: OpinionContext,
+  result: Awaited<ReturnType<typeof recordReading>>,
+  form: FormState,
+): Promise<Reply> {
+  const { request, session, member } = context;
+  const { pageContext } = request;
   if (result.outcome === "other-paper") {
-    return showOpinionForm(deps, context, { form: parsed.form, scanReplaced: true }, 422);
+    return showOpinionForm(deps, context, { form, scanReplaced: true }, 422);
   }
   if (result.outcome !== "kept") {
     const opinionStatus = { status: result.outcome };
@@ -236,7 +239,7 @@ async function handleOpinionPost(deps: OpinionDeps, context: OpinionContext): Pr
   const { opinion, differences } = result;
   return differences.length === 0
     ? seeOther(pagePathname(pageContext))
-    : showOpinionForm(deps, { ...context, opinion }, { form: parsed.form, differences }, 422);
+    : showOpinionForm(deps, { ...context, opinion }, { form, differences }, 422);
 }
 
 export const handler = page({

@@ -4,15 +4,19 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
 import { loadSessionForOpinions } from "../session/find-session.ts";
 import { ListOpinionsPage, type AbsentMember } from "./list-opinions.page.tsx";
-import { getOpinionStatus, isOwnOpinion } from "./opinion.rules.ts";
+import { getOpinionStatus } from "./opinion.rules.ts";
+import { loadSecondReaderId } from "./readers.ts";
 
 type ListOpinionsRequest = Pick<SignedInRequest<{ id: string }>, "params" | "pageContext" | "viewer">;
+
+type MemberRow = Omit<AbsentMember, "opinionStatus"> & { readonly opinion: WrittenOpinion | undefined };
 
 const dependencies = [
   providers.ballotBoxes,
@@ -32,11 +36,14 @@ export async function listOpinions(
   const { session, reader } = await loadSessionForOpinions(deps, viewer, params.id);
   const open = session.state === "open" && session.closesAt > deps.clock.now();
   const all = await loadMemberRows(deps, session);
-  // The first reader of an open session sees every member. Otherwise, list only entered opinions, except the viewer's
-  // own.
-  const members = all.filter(
-    (member) => (open && reader === "enters") || (member.opinionStatus && !isOwnOpinion(member, viewer.person)),
-  );
+  const isListed = async ({ opinion, ...member }: MemberRow) => {
+    if (reader === "enters") return open || opinion !== undefined;
+    return opinion !== undefined && (await loadSecondReaderId(deps, session, member, opinion)) === viewer.person.id;
+  };
+  const listed = await Promise.all(all.map(isListed));
+  const members = all
+    .filter((_, index) => listed[index])
+    .map(({ opinion, ...member }) => ({ ...member, ...(opinion && { opinionStatus: getOpinionStatus(opinion) }) }));
   const counted = absenceRuleFor(session).written === "counted";
   return htmlReply(pageContext, ListOpinionsPage, { session, reader, open, counted, members });
 }
@@ -45,7 +52,7 @@ export async function listOpinions(
  * Loads the current holder of each seat. The deputy of a handed-over seat is omitted, because it would reveal that the
  * seat had not voted.
  */
-function loadMemberRows(deps: Pick<Deps, "ballotBoxes" | "seating">, session: Session): Promise<AbsentMember[]> {
+function loadMemberRows(deps: Pick<Deps, "ballotBoxes" | "seating">, session: Session): Promise<MemberRow[]> {
   const { id, round, passed = [] } = session;
   const members = roundVoters(withCurrentHolders(session), round).map(async ({ personId, name }) => {
     const isSuccessor = passed.some((handover) => handover.personId === personId);
@@ -56,7 +63,7 @@ function loadMemberRows(deps: Pick<Deps, "ballotBoxes" | "seating">, session: Se
     return {
       personId,
       name,
-      ...(opinion && { opinionStatus: getOpinionStatus(opinion) }),
+      opinion,
       ...(mandate && { deputy: mandate.name }),
     };
   });

@@ -12,18 +12,19 @@ import type { SessionSummary, Voter } from "#schemas/votes/session.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 import type { OpinionStatus } from "./opinion.rules.ts";
 import { ScanLinks } from "./scan-links.page.tsx";
+import { ReplaceSecondReader, type SecondReaderChoice } from "./second-reader.page.tsx";
 
 /**
  * The status of a written opinion as shown to a reader, with the nominees on which the two readings differ. `late`: too
- * close to closing. `yourself`: the first reader tried to be the second.
+ * close to closing. `yourself`: the first reader tried to be the second. `colleague`: another first reader has
+ * entered it. `replaced`: another second reader was named.
  */
 export type DisplayedOpinionStatus = {
-  readonly status: OpinionStatus | "closed" | "late" | "yourself";
+  readonly status: OpinionStatus | "closed" | "late" | "yourself" | "colleague" | "replaced";
   readonly names?: readonly string[];
 };
 
 type Props = {
-  readonly session: SessionSummary;
   readonly member: Voter;
   readonly opinionStatus: DisplayedOpinionStatus;
 };
@@ -33,14 +34,16 @@ const noticeKinds: Readonly<Record<DisplayedOpinionStatus["status"], NoticeKind>
   differs: "warning",
   agreed: "done",
   yourself: "warning",
+  colleague: "info",
+  replaced: "info",
   late: "warning",
   closed: "info",
 };
 
 /** Renders a notice with a written opinion's status and the next step. */
-export function OpinionStatusNotice({ session, member, opinionStatus }: Props) {
+export function OpinionStatusNotice({ member, opinionStatus }: Props) {
   const { language } = usePageContext();
-  const { title, next } = statusText(language, session, member, opinionStatus);
+  const { title, next } = statusText(language, member, opinionStatus);
   return (
     <Notice kind={noticeKinds[opinionStatus.status]} title={title}>
       <p>{next}</p>
@@ -50,7 +53,6 @@ export function OpinionStatusNotice({ session, member, opinionStatus }: Props) {
 
 function statusText(
   language: Language,
-  { body, allianceId }: SessionSummary,
   { name }: Voter,
   { status, names = [] }: DisplayedOpinionStatus,
 ): { readonly title: string; readonly next: string } {
@@ -59,7 +61,7 @@ function statusText(
     case "entered":
       return {
         title: messages.entered,
-        next: messages.enteredNext[allianceId === undefined ? body : "bloc"],
+        next: messages.enteredNext,
       };
     case "differs":
       return { title: messages.differs(abridgeNames(names, language)), next: messages.differsNext };
@@ -67,6 +69,10 @@ function statusText(
       return { title: messages.agreed, next: messages.agreedNext(name) };
     case "yourself":
       return { title: messages.yourself, next: messages.yourselfNext };
+    case "colleague":
+      return { title: messages.colleague, next: messages.colleagueNext };
+    case "replaced":
+      return { title: messages.replaced, next: messages.replacedNext };
     case "late":
       return {
         title: messages.late,
@@ -77,7 +83,9 @@ function statusText(
   }
 }
 
-type OpinionStatusPageProps = Omit<Props, "language"> & {
+type OpinionStatusPageProps = Props & {
+  readonly session: SessionSummary;
+  readonly secondReader?: SecondReaderChoice | undefined;
   readonly uploadStatus?: UploadStatus | undefined;
   /** The scan and its URL. Set only for the opinion's readers. */
   readonly scan?: { readonly href: string; readonly scan: PinnedScan } | undefined;
@@ -87,16 +95,17 @@ type OpinionStatusPageProps = Omit<Props, "language"> & {
  * Renders the page shown when a written opinion cannot be entered or changed, for example because both readers agree or
  * the session is closed.
  */
-export function OpinionStatusPage({ scan, uploadStatus, ...rest }: OpinionStatusPageProps) {
+export function OpinionStatusPage({ session, scan, uploadStatus, secondReader, ...rest }: OpinionStatusPageProps) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
-  const { session, member } = rest;
+  const { member } = rest;
   return (
     <Layout title={messages.of(member.name)}>
       <PendingUploads status={uploadStatus} />
       <PageHead title={messages.of(member.name)} caption={session.title} />
       <OpinionStatusNotice {...rest} />
       {scan !== undefined && <ScanLinks {...scan} />}
+      <ReplaceSecondReader choice={secondReader} />
       <p class="action">
         <a href={routes.sessionOpinions(session.id)}>{messages.back}</a>
       </p>

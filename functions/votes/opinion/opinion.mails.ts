@@ -38,6 +38,8 @@ const messages = {
       `${name} đã nhập ý kiến bằng văn bản của ${member}, thành viên vắng mặt. Ý kiến chỉ được tính khi một người thứ hai đọc bản quét và đọc giống như vậy. Xin ông/bà mở bản quét và nhập lại những gì ghi trên đó; ông/bà không được xem bản đã nhập.`,
     differs: (member: string, names: string) =>
       `Hai người đọc tờ ý kiến của ${member} khác nhau ở: ${names}. Xin ông/bà xem lại bản quét. Điều ông/bà đã nhập vẫn còn; nếu có chỗ nhầm, xin sửa rồi gửi lại.`,
+    leaver: (member: string, name: string) =>
+      `Hai người đọc tờ ý kiến của ${member} khác nhau, mà người nhập là ${name} đã thôi vai trò. Chỉ hai người đó mở được bản quét, nên xin ông/bà gửi bản quét mới của tờ ý kiến và nhập lại.`,
     deadlineNote:
       "Nếu đến khi phiên đóng hai người chưa đọc giống nhau, ý kiến này không được tính và biên bản ghi như vậy.",
     button: "Xem bản quét và nhập",
@@ -85,25 +87,28 @@ export function buildOpinionEnteredMail(
   );
 }
 
+export type CheckReason =
+  | { readonly enteredBy: string }
+  | { readonly differing: readonly string[] }
+  | { readonly leaver: string };
+
 /**
  * Builds the email that asks for a second reading of a written opinion, or for another look if the two readings differ.
  */
 export function buildCheckOpinionMail(
   session: Session,
   to: SessionMailRecipient,
-  { sessionId, scan, round, version }: WrittenOpinion,
+  opinion: WrittenOpinion,
   details: {
     readonly member: string;
     readonly url: string;
-    readonly because: { readonly enteredBy: string } | { readonly differing: readonly string[] };
+    readonly because: CheckReason;
   },
 ): Mail {
   const { compare } = messages;
   const { member, url, because } = details;
-  const [id, requestText] =
-    "differing" in because
-      ? [`differs-${version}`, compare.differs(member, abridgeNames(because.differing, "vi"))]
-      : ["compare", compare.ask(because.enteredBy, member)];
+  const { sessionId, scan, round } = opinion;
+  const { id, requestText } = describeCheck(opinion, member, because);
   return buildSessionMail(
     session,
     "opinion-to-compare",
@@ -117,4 +122,19 @@ export function buildCheckOpinionMail(
       paragraph(compare.deadlineNote),
     ],
   );
+}
+
+function describeCheck({ version, secondReaders = [] }: WrittenOpinion, member: string, because: CheckReason) {
+  const { compare } = messages;
+  if ("enteredBy" in because) {
+    // Somebody who is named again is asked again.
+    const id = secondReaders.length > 1 ? `compare-${secondReaders.length}` : "compare";
+    return { id, requestText: compare.ask(because.enteredBy, member) };
+  }
+
+  const requestText =
+    "leaver" in because
+      ? compare.leaver(member, because.leaver)
+      : compare.differs(member, abridgeNames(because.differing, "vi"));
+  return { id: `differs-${version}`, requestText };
 }

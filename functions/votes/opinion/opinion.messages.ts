@@ -19,12 +19,12 @@ export const opinionMessages = defineMessages({
       compares:
         "Xin đọc bản quét và nhập lại từng ý kiến. Ông/bà không được xem bản đã nhập trước: chỉ khi hai người đọc giống nhau thì ý kiến mới được tính. Nếu chữ ký hay tờ giấy có gì lạ, xin hỏi thành viên trước khi gửi. Xin không nói lại với ai.",
     },
-    scanAccess: (people: string) =>
-      `Trong lúc chờ hai người đọc giống nhau, những người sau mở được bản quét: ${people}. Khi hai người đã đọc giống nhau hoặc phiên đã đóng, chỉ còn hai người đọc mở được.`,
-    possibleReaders: {
-      council: "Ban Tổ chức cán bộ, quản trị viên và mọi thành viên Hội đồng",
-      cluster: "thành viên bình xét của đơn vị cụm trưởng, Ban Tổ chức cán bộ và quản trị viên",
-      bloc: "cán bộ của đơn vị khối trưởng, người thẩm định của tỉnh, Ban Tổ chức cán bộ và quản trị viên",
+    second: {
+      label: "Người đọc lại",
+      hint: "Chỉ ông/bà và người này mở được bản quét. Nếu người này vắng, ông/bà đổi được sang người khác.",
+      nobody: "Hiện không có ai độc lập với ông/bà để đọc lại. Xin nhắc thành viên tự bỏ phiếu.",
+      replace: "Đổi người đọc lại",
+      named: (namer: string, name: string, at: string) => `${namer} mời ${name} đọc lại lúc ${at}.`,
     },
     seeScan: "Xem bản quét",
     scanTitle: "1. Bản quét tờ ý kiến đã ký",
@@ -50,13 +50,13 @@ export const opinionMessages = defineMessages({
     },
     statuses: {
       entered: "Đã ghi; chờ người thứ hai đọc lại bản quét",
-      enteredNext: {
-        cluster:
-          "Thành viên và Ban Tổ chức cán bộ được báo qua thư. Ý kiến chưa được tính cho đến khi Ban đọc bản quét và đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
-        bloc: "Thành viên được báo qua thư, và một người thứ hai được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
-        council:
-          "Thành viên được báo qua thư, và một thành viên khác của Hội đồng được mời đọc lại. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
-      },
+      enteredNext:
+        "Thành viên và người đọc lại được báo qua thư. Ý kiến chưa được tính cho đến khi người đó đọc giống như vậy. Nếu nhập nhầm, ông/bà sửa dưới đây rồi gửi lại.",
+      colleague: "Một người khác đã nhập ý kiến này",
+      colleagueNext:
+        "Chỉ người đó và người đọc lại mở được bản quét. Nếu phải làm thay, ông/bà gửi bản quét mới và nhập lại; bản đã nhập sẽ được thay.",
+      replaced: "Một người khác đã được mời đọc lại thay ông/bà",
+      replacedNext: "Ông/bà không cần làm gì. Điều ông/bà đã nhập, nếu có, không được tính.",
       differs: (names: string) => `Hai người đọc khác nhau ở: ${names}`,
       differsNext:
         "Cả hai người đều được báo. Điều ông/bà đã nhập vẫn còn. Xin xem lại bản quét; nếu có chỗ nhầm, sửa rồi gửi lại.",
@@ -117,12 +117,12 @@ export const opinionMessages = defineMessages({
       compares:
         "Please read the scan and enter every answer again. You are not shown the first entry, because the opinion counts only if two people enter the same answers. If the signature or the document looks suspicious, ask the member before you submit. Please keep the opinion confidential.",
     },
-    scanAccess: (people: string) =>
-      `Until two readings match, these people can open the scan: ${people}. Once they match or the session closes, only the two readers can.`,
-    possibleReaders: {
-      council: "the appraisal desk, the administrators and every council member",
-      cluster: "the voters of the cluster’s leader, the appraisal desk and the administrators",
-      bloc: "the officers of the bloc’s leading unit, the province’s reviewers, the appraisal desk and the administrators",
+    second: {
+      label: "Second reader",
+      hint: "Only you and this person can open the scan. If this person is away, you can name another.",
+      nobody: "Nobody who could read it second is independent of you. Please ask the member to vote.",
+      replace: "Change the second reader",
+      named: (namer, name, at) => `${namer} named ${name} as the second reader at ${at}.`,
     },
     seeScan: "See the scan",
     scanTitle: "1. Scan of the signed opinion",
@@ -149,13 +149,13 @@ export const opinionMessages = defineMessages({
     },
     statuses: {
       entered: "Saved. A second person must now check the scan",
-      enteredNext: {
-        cluster:
-          "The member and the appraisal desk are notified by email. The opinion does not count until the desk has entered the same answers from the scan. If you made a mistake, correct it below and submit again.",
-        bloc: "The member is notified by email, and a second person has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
-        council:
-          "The member is notified by email, and another council member has been asked to check it. The opinion does not count until that person has entered the same answers. If you made a mistake, correct it below and submit again.",
-      },
+      enteredNext:
+        "The member and the second reader are notified by email. The opinion does not count until that reader has entered the same answers. If you made a mistake, correct it below and submit again.",
+      colleague: "Somebody else has entered this opinion",
+      colleagueNext:
+        "Only that person and the second reader can open its scan. To take over, upload a new scan and enter it. That replaces the earlier entry.",
+      replaced: "Somebody else was named as the second reader in your place",
+      replacedNext: "You need not do anything. Whatever you entered does not count.",
       differs: (names: string) => `The two readings differ on: ${names}`,
       differsNext:
         "Both readers are notified, and your entries are saved. Please look at the scan again. If you made a mistake, correct it and submit again.",

@@ -23,7 +23,7 @@ import { OpinionScanSection } from "./opinion-scan.page.tsx";
 import { OpinionStatusNotice, type DisplayedOpinionStatus } from "./opinion-status.page.tsx";
 import { opinionMessages } from "./opinion.messages.ts";
 import type { ReadingDifference } from "./opinion.rules.ts";
-import { ScanAccessNote } from "./scan-links.page.tsx";
+import { ReplaceSecondReader, type SecondReaderChoice, SecondReaderField } from "./second-reader.page.tsx";
 
 type Props = {
   readonly session: SessionSummary;
@@ -38,6 +38,8 @@ type Props = {
   /** The latest scan, if it was just uploaded or was refused. */
   readonly received: OpinionScan | undefined;
   readonly standing?: DisplayedOpinionStatus | undefined;
+  /** Set for the first reader, once she has a scan. */
+  readonly secondReader?: SecondReaderChoice | undefined;
   readonly form: FormState;
   readonly differences?: readonly ReadingDifference[];
   /** The submission contained a value that the form does not offer. */
@@ -67,8 +69,8 @@ export function OpinionPage(props: Props) {
         </Notice>
       )}
       <PageHead title={messages.of(member.name)} caption={session.title} lead={messages.secrecy[reader]} />
-      <ScanAccessNote session={session} />
-      {standing && <OpinionStatusNotice session={session} member={member} opinionStatus={standing} />}
+      {standing && <OpinionStatusNotice member={member} opinionStatus={standing} />}
+      <ReplaceSecondReader choice={props.secondReader} />
       <Beside
         title={messages.answersTitle}
         documents={
@@ -109,6 +111,7 @@ function toFieldErrors(props: Props): FieldError[] {
   return [
     ...(scanReplaced ? [{ field: "scan", message: messages.scanMissing }] : []),
     ...form.errors,
+    ...(props.secondReader?.form.errors ?? []),
     ...groups.map(({ award, ids }) => ({
       field: `group-${award}`,
       message: messages.errors.choice(abridgeNames(ids.map(candidateName), language)),
@@ -127,7 +130,7 @@ function toFieldErrors(props: Props): FieldError[] {
 
 type OpinionAnswersProps = Props & { readonly scan: PinnedScan };
 
-function OpinionAnswers({ reader, paper, scan, form }: OpinionAnswersProps) {
+function OpinionAnswers({ reader, paper, scan, form, secondReader }: OpinionAnswersProps) {
   const { language } = usePageContext();
   const messages = opinionMessages[language];
   const ballot = ballotMessages[language];
@@ -147,6 +150,7 @@ function OpinionAnswers({ reader, paper, scan, form }: OpinionAnswersProps) {
           paper.withdrawn.has(id) ? ballot.withdrawn : (paper.inBloc ? ballot.bloc : messages).recused
         }
       />
+      {secondReader && !secondReader.namings && <SecondReaderField {...secondReader} />}
       <div class="send">
         <Button name="step" value="record">
           {messages.record[reader]}

@@ -1,9 +1,10 @@
+import type { OpinionScan, PinnedScan } from "#schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { normaliseForMatch } from "#schemas/values/normalise-text.ts";
 import type { BallotAnswer } from "#schemas/votes/ballot-answer.ts";
-import type { Voter } from "#schemas/votes/session.ts";
+import type { Session, Voter } from "#schemas/votes/session.ts";
 
 /**
  * The status of a written opinion: read once (`entered`), read twice with differences (`differs`), or read twice
@@ -54,3 +55,24 @@ const normalizeReason = (text: string): string =>
 /** Nobody checks their own opinion, even from a second account. */
 export const isOwnOpinion = (member: Pick<Voter, "name" | "personId"> & Partial<Voter>, reader: Person): boolean =>
   member.personId === reader.id || mayBeSamePerson(member, reader);
+
+export const findSecondReaderId = ({ compared, secondReaders }: WrittenOpinion): string | undefined =>
+  compared?.by ?? secondReaders?.at(-1)?.personId;
+
+/** Finds the latest scan that a first reader has uploaded in this round. A colleague's is not hers to open. */
+export function findOwnScan(
+  { results, round }: Session,
+  scans: readonly OpinionScan[],
+  opinion: WrittenOpinion | undefined,
+  readerId: string,
+): PinnedScan | undefined {
+  // Scans are stored without their round. One from before the last count is an earlier round's secret vote.
+  const previousCountAt = results.find((result) => result.round === round - 1)?.countedAt ?? "";
+  // A scan from before data format 20 names no uploader, and belongs to whoever enters it.
+  const isOwn = ({ uploadedBy }: OpinionScan) => (uploadedBy ?? opinion?.entered.by ?? readerId) === readerId;
+
+  const last = scans.findLast((scan) => scan.state === "accepted" && scan.receivedAt > previousCountAt && isOwn(scan));
+  if (last?.state !== "accepted") return undefined;
+  const { sessionId: _session, personId: _person, receivedAt: _at, uploadedBy: _by, state: _state, ...pin } = last;
+  return pin;
+}

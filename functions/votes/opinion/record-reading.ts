@@ -20,11 +20,13 @@ type ReadingInput = {
   readonly reader: OpinionReaderRole;
   readonly by: string;
   readonly answers: readonly BallotAnswer[];
+  /** Whom the first reader names, with her first entry of a scan. */
+  readonly secondReaderId?: string | undefined;
 };
 
 /**
  * The result of recording a reading. `kept`: saved. `yourself`: the first reader cannot be the second. `other-paper`:
- * the stored opinion belongs to a different scan.
+ * the stored opinion belongs to a different scan. `replaced`: another second reader was named.
  */
 type RecordReadingResult =
   | {
@@ -33,7 +35,7 @@ type RecordReadingResult =
       /** The differences from the other reader's entry. */
       readonly differences: readonly ReadingDifference[];
     }
-  | { readonly outcome: "closed" | "yourself" | "other-paper" };
+  | { readonly outcome: "closed" | "yourself" | "other-paper" | "replaced" };
 
 type ReadingDeps = OpinionMailDeps &
   Pick<Deps, "ballotEncryptor" | "files" | "random" | "opinionEncryptor" | "signBallot">;
@@ -70,6 +72,9 @@ async function saveReading(
   const merged = await mergeReading(deps, previous, input);
   if (merged.outcome !== "merged") return merged;
 
+  const namedId = existing?.secondReaders?.at(-1)?.personId;
+  if (reader === "compares" && namedId !== undefined && namedId !== input.by) return { outcome: "replaced" };
+
   const { readings, at } = merged;
   const other = findOtherReading(readings, reader);
   const differences = other ? compareReadings(answers, other.answers, withdrawnIds(session)) : [];
@@ -81,6 +86,7 @@ async function saveReading(
     personId: member.personId,
     scan,
     version: existing?.version ?? 0,
+    ...logSecondReader(existing, input, at),
     ...(await encryptReadings(deps, session, member, { readings, paper: scanBytes })),
     ...(differences.length > 0 && { differing: differences.map(({ nominationId }) => nominationId) }),
   };
@@ -93,6 +99,18 @@ async function saveReading(
 
   await deps.mailer.sendQueued(...mails);
   return { outcome: "kept", opinion: { ...opinion, version: opinion.version + 1 }, differences };
+}
+
+function logSecondReader(
+  existing: WrittenOpinion | undefined,
+  { by, scan, secondReaderId }: ReadingInput,
+  at: Instant,
+): Pick<WrittenOpinion, "secondReaders"> {
+  const log = existing?.secondReaders;
+  if (existing?.scan.id === scan.id) return log ? { secondReaders: log } : {};
+
+  const isUnchanged = secondReaderId === undefined || secondReaderId === log?.at(-1)?.personId;
+  return { secondReaders: [...(log ?? []), ...(isUnchanged ? [] : [{ personId: secondReaderId, namedBy: by, at }])] };
 }
 
 type MergeResult =

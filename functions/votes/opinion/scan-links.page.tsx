@@ -1,7 +1,6 @@
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { PinnedScan } from "#schemas/ballots/opinion.ts";
-import type { SessionSummary } from "#schemas/votes/session.ts";
 import { opinionMessages } from "./opinion.messages.ts";
 import { scanPages, scanPageUrl } from "./scan-pages.rules.ts";
 
@@ -24,10 +23,4 @@ export function ScanLinks({ href, scan }: Props) {
       ))}
     </>
   );
-}
-
-export function ScanAccessNote({ session }: { readonly session: Pick<SessionSummary, "allianceId" | "body"> }) {
-  const { language } = usePageContext();
-  const { scanAccess, possibleReaders } = opinionMessages[language];
-  return <p class="hint">{scanAccess(possibleReaders[session.allianceId === undefined ? session.body : "bloc"])}</p>;
 }

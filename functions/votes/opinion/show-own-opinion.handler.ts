@@ -6,6 +6,7 @@ import { page, type PageRequest } from "#functions/serving/page.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { resolveBallotLink } from "../ballot/ballot-link.ts";
 import { OwnOpinionPage } from "./own-opinion.page.tsx";
+import { loadNamings } from "./readers.ts";
 
 type LinkRequest = Pick<PageRequest, "pageContext"> & { readonly token: string };
 
@@ -39,6 +40,7 @@ export async function showOwnOpinion(deps: DepsFrom<typeof dependencies>, reques
     ballotPath,
     enteredBy: await loadName(entered.by),
     comparedBy: ready !== undefined && compared ? await loadName(compared.by) : undefined,
+    namings: await loadNamings(deps, opinion),
     mayVote: outcome === "open",
   });
 }

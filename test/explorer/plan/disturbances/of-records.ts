@@ -266,15 +266,13 @@ export const ofRecords: Disturbances = {
   ],
   "enter a written opinion": [
     5,
-    ({ world, waiting: { id }, person, organiser, chooser }) => {
+    ({ world, waiting: { id }, person, organiser }) => {
       const session = world.records.find("session", id);
-      const second = chooser.pick("reader", [
-        organiser,
-        administrator,
-        ...(session?.electorate ?? []).slice(0, 1).map(({ personId }) => personId),
-      ]);
+      // Only the one whom the first reader names can read it second.
+      const members = (session?.electorate ?? []).map(({ personId }) => personId);
+      const others = session?.body === "council" ? members : [organiser, administrator];
       const path = `/sessions/${id}/opinions/${person?.id}`;
-      return session && [send(session.openedBy, path), send(second, path)];
+      return session && [send(session.openedBy, path), ...others.map((second) => send(second, path))];
     },
   ],
   remind: [

@@ -40,5 +40,5 @@ it("refers a bloc's voters to their provincial alliance, not to the national des
     expect.soft(readMails(kind)).toEqual([expect.stringContaining("Liên minh HTX tỉnh.")]);
     expect.soft(readMails(kind).join(" ")).not.toContain("Ban Tổ chức cán bộ");
   }
-  expect(text).toContain("một người thứ hai được mời đọc lại");
+  expect(text).toContain("người đọc lại được báo qua thư");
 });

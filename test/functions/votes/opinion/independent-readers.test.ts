@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, expect, it } from "vitest";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -23,7 +24,8 @@ it("gives a bloc's second reading to the desk, not to the first reader's stand-i
   await opinions.uploadScan("can-bo-2", "y-kien.pdf");
   const read = async (who: string) => (await opinions.submitReading(who, "can-bo-2", agreeTo(1))).status;
 
-  expect([await read("lan"), await read(standIn.id)]).toEqual([303, 409]);
+  expect(await read("lan")).toBe(303);
+  await expect(read(standIn.id)).rejects.toThrow(NotFound);
   const asked = deps.mails.filter(({ kind }) => kind === "opinion-to-compare");
   expect(asked.map(({ to }) => to.personId)).toEqual(["desk"]);
   expect(await read("desk")).toBe(303);

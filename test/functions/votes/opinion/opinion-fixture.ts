@@ -54,10 +54,22 @@ export const createOpinionFixture = (deps: Awaited<ReturnType<typeof voteFixture
   const entryPage = async (...args: Parameters<typeof buildRequest>) =>
     enterOpinionRoute({ ...deps, files }, await buildRequest(...args));
 
+  const loadUsualUploader = async () => {
+    const { body, allianceId, openedBy } = (await deps.sessions.find(session))!;
+    return body === "cluster" && allianceId === undefined ? "an-lam-dong" : openedBy;
+  };
+
   let uploads = 0;
   /** Uploads a scan and runs the file check twice. Returns both outcomes, which should be equal. */
-  const uploadScan = async (member: string, name: string, overrides: Partial<FileInspection> = {}, mode?: "add") => {
-    const form = await files.createOpinionUploadForm(session, member, "https://suyton.example/back", mode);
+  const uploadScan = async (
+    member: string,
+    name: string,
+    overrides: Partial<FileInspection> = {},
+    mode?: "add",
+    by?: string,
+  ) => {
+    const target = { sessionId: session, personId: member, uploadedBy: by ?? (await loadUsualUploader()) };
+    const form = await files.createOpinionUploadForm(target, "https://suyton.example/back", mode);
     const key = form.fields["key"] ?? "";
     store.set(key, name);
     const inspected = {

@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { expect, it, onTestFinished } from "vitest";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import { anId } from "#test/support/a-session.ts";
 import { listWhoLearns } from "#test/support/ask-as-everybody.ts";
 import { agreeTo, voteFixture } from "../vote-fixture.ts";
@@ -25,23 +26,66 @@ async function enterOpinion(body: "cluster" | "council", firstReader: string, me
   return { deps, opinions, whoOpensScan };
 }
 
-it("opens a council member's scan to every possible reader until the readings match, and then to two", async () => {
-  const { opinions, whoOpensScan } = await enterOpinion("council", "desk", "council-5");
-  const possibleReaders = ["admin", "council-1", "council-2", "council-3", "council-4", "desk"];
-  expect(await whoOpensScan()).toEqual(possibleReaders);
+const askedIds = ({ mails }: { readonly mails: readonly Mail[] }) =>
+  mails.filter(({ kind }) => kind === "opinion-to-compare").map(({ to }) => to.personId);
 
-  await opinions.submitReading("council-2", "council-5", { [`choice-${anId("n", 1)}`]: "disagree" });
-  expect(await whoOpensScan()).toEqual(possibleReaders);
+it("opens a council member's scan to its first reader and the chair, before and after the readings match", async () => {
+  const { deps, opinions, whoOpensScan } = await enterOpinion("council", "desk", "council-5");
+  expect(askedIds(deps)).toEqual(["council-1"]);
+  expect(await whoOpensScan()).toEqual(["council-1", "desk"]);
+  expect(await opinions.list("council-2")).not.toContain("/opinions/council-5");
 
-  await opinions.submitReading("council-3", "council-5", agreeTo(1));
-  expect(await whoOpensScan()).toEqual(["council-3", "desk"]);
+  await opinions.submitReading("council-1", "council-5", agreeTo(1));
+  expect(await whoOpensScan()).toEqual(["council-1", "desk"]);
 });
 
-it("closes a cluster member's scan to the administrator once the desk's reading matches", async () => {
-  const { opinions, whoOpensScan } = await enterOpinion("cluster", "an-lam-dong", "an-kon-tum");
-  expect(await whoOpensScan()).toEqual(["admin", "an-lam-dong", "desk"]);
+it("opens a scan that is not yet entered only to its uploader, even if a colleague adds a page", async () => {
+  const { opinions } = await enterOpinion("council", "desk", "council-5");
+  await opinions.uploadScan("council-4", "y-kien.pdf");
+  const open = (personId: string) => opinions.entryPage(personId, "council-4", undefined, { scan: true });
+  expect(await listWhoLearns("store.example", ({ person }) => [open(person.id)])).toEqual(["desk"]);
 
-  await opinions.submitReading("desk", "an-kon-tum", agreeTo(1));
+  await opinions.uploadScan("council-4", "trang-2.pdf", {}, "add", "admin");
+  expect((await opinions.entryPage("admin", "council-4")).body).not.toContain("y-kien.pdf");
+});
+
+it("asks the second reader whom the first names with her entry", async () => {
+  const { deps, opinions } = await enterOpinion("council", "desk", "council-5");
+  await opinions.uploadScan("council-4", "y-kien.pdf");
+  await opinions.submitReading("desk", "council-4", { ...agreeTo(1), second: "council-2" });
+  expect(askedIds(deps)).toEqual(["council-1", "council-2"]);
+});
+
+it("passes the scan to another second reader until closing, drops the former's reading, and logs it", async () => {
+  const { deps, opinions, whoOpensScan } = await enterOpinion("council", "desk", "council-5");
+  await opinions.submitReading("council-1", "council-5", { [`choice-${anId("n", 1)}`]: "disagree" });
+  deps.setNow("2022-10-16T09:30:00.000Z");
+  const name = () => opinions.entryPage("desk", "council-5", { step: "second", second: "council-3" });
+  await Promise.all([name(), name()]);
+
+  expect(askedIds(deps)).toEqual(["council-1", "desk", "council-3"]);
+  expect(await whoOpensScan()).toEqual(["council-3", "desk"]);
+  expect((await opinions.submitReading("council-1", "council-5", agreeTo(1))).status).toBe(409);
+  expect(String((await opinions.memberPage("council-5")).body).match(/đọc lại lúc/gu)).toHaveLength(2);
+
+  await opinions.submitReading("council-3", "council-5", agreeTo(1));
+  expect(await deps.ballotBoxes.findOpinion(sessionId, 1, "council-5")).toHaveProperty("ready");
+});
+
+it.each([
+  ["the member herself", "desk", "council-5"],
+  ["somebody of the first reader's body", "desk", "admin"],
+  ["anybody, by a colleague of the first reader", "admin", "council-3"],
+])("does not take as the second reader %s", async (_name, namer, second) => {
+  const { opinions, whoOpensScan } = await enterOpinion("council", "desk", "council-5");
+  expect((await opinions.entryPage(namer, "council-5", { step: "second", second })).status).toBe(422);
+  expect(await whoOpensScan()).toEqual(["council-1", "desk"]);
+});
+
+it("gives an opinion that names no second reader to the default", async () => {
+  const { deps, whoOpensScan } = await enterOpinion("cluster", "an-lam-dong", "an-kon-tum");
+  const { secondReaders: _named, ...older } = (await deps.ballotBoxes.findOpinion(sessionId, 1, "an-kon-tum"))!;
+  await deps.ballotBoxes.saveOpinion(older, deps.clock.now());
   expect(await whoOpensScan()).toEqual(["an-lam-dong", "desk"]);
 });
 
@@ -62,10 +106,4 @@ it("does not open a first round's scan again in the second, which takes a new on
   deps.setNow("2022-10-11T01:00:00.000Z");
   await opinions.uploadScan("an-kon-tum", "vong-2.pdf");
   expect(await whoOpensScan()).toEqual(["an-lam-dong"]);
-});
-
-it("tells both readers and the member who can open the scan", async () => {
-  const { opinions } = await enterOpinion("council", "desk", "council-5");
-  const pages = [await opinions.entryPage("desk", "council-5"), await opinions.entryPage("council-2", "council-5")];
-  for (const { body } of pages) expect(body).toContain("quản trị viên và mọi thành viên Hội đồng");
 });

@@ -24,7 +24,7 @@ const addPage = (member: string, name: string) => {
   return opinions.uploadScan(member, name, {}, "add");
 };
 
-it("adds a page to a written opinion, and shows every page to both readers and the member", async () => {
+it("adds a page to a written opinion, and shows every page to both readers", async () => {
   const member = "an-kon-tum";
   await opinions.uploadScan(member, "trang-1.pdf");
   const first = await opinions.scanId(member);
