@@ -97,14 +97,14 @@ describe("the minutes of a tie", () => {
     ]);
   });
 
-  it("record the substitute chair's choice, time and reason, and name them as signer", () => {
+  it("record the substitute chair's choice, time and reason, but only a member signs", () => {
     expect(minutes.chairDecision).toEqual([
       "Sau vòng cuối, các đối tượng sau vẫn bằng nhau ở vị trí cuối cùng, còn 01 chỗ: HTX đan len Quý Anh; HTX Công bằng Thuận An.",
       "Phan Văn Chủ Tịch, được mời quyết định thay chủ tọa, quyết định lúc 09 giờ 15, ngày 20 tháng 10 năm 2022, chọn: HTX Công bằng Thuận An.",
       expect.stringMatching(/^Lý do: Phong trào bền vững hơn.*lần nào\.$/u),
     ]);
-    expect(minutes.signatures[1]?.name).toBe("Phan Văn Chủ Tịch");
-    expect(minutes.coSigners?.map(({ name }) => name)).toContain("Lê Thị Thúy Lượng");
+    expect(minutes.signatures[1]?.name).toBe("Lê Thị Thúy Lượng");
+    expect(JSON.stringify([minutes.signatures, minutes.coSigners])).not.toContain("Phan Văn Chủ Tịch");
     expect(minutes.date).toBe("2022-10-20");
   });
 
