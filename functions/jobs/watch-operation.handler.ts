@@ -5,7 +5,7 @@ import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { recordMetric, reportFailure } from "#functions/platform/report-failure.ts";
 import { step } from "#functions/serving/step.ts";
-import { cutOffOutages, listOutages, sumOutageSeconds } from "#functions/votes/session/manage/downtime.rules.ts";
+import { cutOffOutages, listLostPeriods, listOutages, recordReachability, sumOutageSeconds } from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
 import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
@@ -52,17 +52,20 @@ export async function watchOperation(deps: WatchDeps, input: WatchOperationInput
 
   const open = (await deps.sessions.listUnfinished()).filter(({ state }) => state === "open");
   const isVotingPossible = await probeVoting(deps, open[0]);
+  const wasUnreachable = open.length > 0 && (await deps.operation.load()).unreachableSince !== undefined;
   const recorded = await recordCheck(deps, input, previous, isVotingPossible);
   const { isHeld, silentVotes: known } = recorded;
 
-  // While an outage lasts, only the count extends a vote. Voters get one email when it is over.
-  const extended = isVotingPossible ? await mapInBatches(open, ({ id }) => extend(deps, id)) : [];
+  // Voters get one email, when the outage is over. Only a copy's first check extends, for the time since its backup.
+  const isUnreachable = input.lineDownSince !== undefined || (isHeld && wasUnreachable);
+  const extended = isVotingPossible && !isUnreachable ? await mapInBatches(open, ({ id }) => extend(deps, id)) : [];
   const silentVotes = await findSilentVotes(deps, open, known);
   if (open.length + known.length > 0) await deps.operation.update((status) => ({ ...status, silentVotes }));
 
   const result = {
     sending: isHeld ? "held" : "live",
     isVotingPossible,
+    hasOpenVote: open.length > 0,
     extendedVotes: extended.filter(Boolean).length,
     silentVotes: countAlarmingVotes(silentVotes, deps.clock.now()),
     oldestUnsentMailSeconds: await measureOldestUnsentMail(deps, input.outages ? recorded.outages : []),
@@ -119,7 +122,7 @@ async function probeVoting(
 /** Records the check. A work table that lacks the previous check was restored, so it is held. */
 async function recordCheck(
   { clock, lastCheck, operation }: WatchDeps,
-  { sending, outages: reported }: WatchOperationInput,
+  { sending, outages: reported, lineDownSince }: WatchOperationInput,
   previous: Instant | undefined,
   isVotingPossible: boolean,
 ) {
@@ -127,9 +130,11 @@ async function recordCheck(
     const now = clock.now();
     const checkedAt = isVotingPossible ? now : status.checkedAt;
     const wasHeld = status.isHeld || isRolledBack(status.checkedAt, previous);
+    const isHeld = sending === undefined ? wasHeld : sending === "held";
     return {
       ...status,
-      isHeld: sending === undefined ? wasHeld : sending === "held",
+      ...recordReachability(status, isHeld ? now : lineDownSince, now),
+      isHeld,
       liveSince: sending === "live" && wasHeld ? now : status.liveSince,
       checkedAt: reported ? undefined : checkedAt,
       outages: cutOffOutages(reported ? [...status.outages, ...reported] : listOutages(status, now), now),
@@ -150,7 +155,7 @@ function reportLastCheckFailure(error: unknown): undefined {
 /** Extends a vote for downtime, and wakes its workflow so that it tells the voters. */
 async function extend(deps: WatchDeps, id: Id): Promise<boolean> {
   try {
-    if ((await deps.operation.load()).outages.length === 0) return false;
+    if (listLostPeriods(await deps.operation.load(), deps.clock.now()).length === 0) return false;
     const session = await deps.sessions.find(id);
     const extended = session && (await extendForDowntime(deps, session));
     if (!extended) return false;

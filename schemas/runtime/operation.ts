@@ -31,6 +31,10 @@ export const OperationStatus = z.object({
   checkedAt: Instant.optional(),
   /** Sorted and without overlaps. */
   outages: z.array(Outage).default([]),
+  /** Set while the system runs, but no voter can reach it: its internet line is down, or it is a copy. */
+  unreachableSince: Instant.optional(),
+  /** The earlier periods of that kind. Unlike `outages`, they are no excuse for an unsent email. */
+  unreachablePeriods: z.array(Outage).optional(),
   silentVotes: z.array(SilentVote).default([]),
   /** When the certificate that signs decisions expires. Absent if none is in use. */
   certificateExpiresAt: Instant.optional(),
@@ -59,6 +63,8 @@ export const WatchOperationInput = z.object({
   sending: z.enum(["live", "held"]).optional(),
   /** Given by the embedded host. Its clock can jump, so a gap between checks is no outage there. */
   outages: z.array(Outage).optional(),
+  /** Given by a server while its internet line is down. */
+  lineDownSince: Instant.optional(),
   /** The time of the backup from which the data was restored, with any offset. */
   lost: z.iso.datetime({ offset: true }).optional(),
 });
@@ -67,6 +73,8 @@ export type WatchOperationInput = z.infer<typeof WatchOperationInput>;
 export const WatchOperationOutput = z.object({
   sending: z.enum(["live", "held"]),
   isVotingPossible: z.boolean(),
+  /** A server probes its internet line only then. */
+  hasOpenVote: z.boolean(),
   extendedVotes: z.int(),
   silentVotes: z.int(),
   oldestUnsentMailSeconds: z.int(),

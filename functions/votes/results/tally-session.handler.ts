@@ -13,6 +13,7 @@ import { finalizeCancellation } from "../session/update-session.ts";
 import { castWrittenOpinions } from "./cast-written-opinions.ts";
 import { countRound } from "./count-round.ts";
 import { extendForUnreachedVoters } from "./extend-for-unreached.ts";
+import { mustCountWait } from "./postpone-count.ts";
 import { findFinalTie } from "./results.rules.ts";
 
 const dependencies = [
@@ -31,6 +32,9 @@ const dependencies = [
 ];
 type TallyDeps = DepsFrom<typeof dependencies>;
 
+/** An extension wakes the workflow sooner. */
+const postponementSeconds = 3600;
+
 /**
  * Workflow step that counts a round. Idempotent: a retry returns the same outcome from the stored result. An extended
  * round stays open, and a cancelled one is never decrypted.
@@ -45,6 +49,8 @@ export async function tallySession(
 
   const isAlreadyCounted = session.results.some((result) => result.round === round);
   if (isAlreadyCounted) return toStepOutput(session, round, deps.clock.now());
+
+  if (await mustCountWait(deps, session)) return { outcome: "extended", round, secondsToAnswer: postponementSeconds };
 
   const wasExtendedForDowntime = await extendForDowntime(deps, session);
   if (!wasExtendedForDowntime) await extendForUnreachedVoters(deps, session);

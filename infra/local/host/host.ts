@@ -3,6 +3,7 @@ import { invokeOrThrow } from "./functions/call-task.ts";
 import type { Host, HostOptions } from "./host-types.ts";
 import { type OperationWatch, startOperationWatch } from "./monitoring/operation-watch.ts";
 import { startSchedules } from "./schedules.ts";
+import { createLineWatch } from "./server/line-watch.ts";
 import { buildSite } from "./startup/build-site.ts";
 import { type HostBase, openBase } from "./startup/open-base.ts";
 import { type Backend, startBackend } from "./startup/start-backend.ts";
@@ -54,6 +55,7 @@ async function startWatch(
     invoke: runner.invoke,
     hasOwnDatabase: services.dynamodb !== undefined,
     refusesForms: () => serverMode?.disk.state() === "full",
+    line: serverMode && createLineWatch(serverMode.isMailServerAnswering, clock.now),
     isClockTrusted,
     onFatalError,
   });

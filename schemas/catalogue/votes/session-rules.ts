@@ -23,6 +23,8 @@ export const sessionRules = {
   secondsToVote: 86_400,
   /** Shorter downtime extends a round only if it falls this close to the closing. */
   minOutageSeconds: 300,
+  /** How long after the closing a count waits for a dead internet line. */
+  maxLineOutageSeconds: 60 * 86_400,
   /** A warning of low turnout comes before half time if only this much working time is left. */
   workingSecondsToAct: 4 * 3600,
   /** If at most this share has voted by half time, the invitations may not have arrived. */

@@ -7,10 +7,12 @@ import { deliverWebhooks } from "#functions/api/webhooks/call-hooks.handler.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
+import { tallySession } from "#functions/votes/results/tally-session.handler.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
 import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { MinutesDocument } from "#schemas/documents/minutes-document.ts";
+import type { WatchOperationInput } from "#schemas/runtime/operation.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { startSessionWorkflow } from "#test/functions/votes/session-machine.ts";
 import { agreeTo, voteFixture } from "#test/functions/votes/vote-fixture.ts";
@@ -130,6 +132,55 @@ describe("downtime", () => {
     deps.setNow(outage.to);
     await watchOperation(deps, { outages: [outage] });
     expect((await deps.loadSession(1)).closesAt).toBe(closesAt);
+  });
+});
+
+describe("a system that no voter can reach", () => {
+  const lineDownSince = "2022-10-14T08:00:00.000Z";
+  const reportAt = (now: string, input: WatchOperationInput) => {
+    deps.setNow(now);
+    return watchOperation(deps, { outages: [], ...input });
+  };
+  const countAt = (now: string) => {
+    deps.setNow(now);
+    return tallySession(deps, { sessionId: anId("s", 1), round: 1 });
+  };
+
+  it.each([
+    ["its line is down", { lineDownSince }, {}],
+    ["it is a copy", { sending: "held" }, { sending: "live" }],
+  ] as const)("does not count while %s, and then extends the vote once", async (_why, during, after) => {
+    await deps.cast("an-gia-lai", agreeTo(1));
+    await reportAt(lineDownSince, during);
+    await reportAt("2022-10-14T09:00:00.000Z", during);
+    await run.advanceTo("2022-10-16T13:00:00.000Z");
+    expect(await deps.loadSession(1)).toMatchObject({ state: "open", closesAt: closing, results: [] });
+
+    expect(await reportAt("2022-10-18T01:00:00.000Z", after)).toMatchObject({ extendedVotes: 1 });
+    expect(await reportAt("2022-10-18T01:05:00.000Z", {})).toMatchObject({ extendedVotes: 0 });
+    expect((await deps.loadSession(1)).extensions).toMatchObject([{ from: closing, lostSeconds: 50 * 3600 }]);
+    await deps.cast("an-kon-tum", agreeTo(2));
+    expect((await deps.ballotBoxes.find(anId("s", 1), 1))?.cast).toBe(2);
+  });
+
+  it("counts 60 days after the closing if its line is still down", async () => {
+    await reportAt(lineDownSince, { lineDownSince });
+    expect(await countAt("2022-12-15T09:00:00.000Z")).toMatchObject({ outcome: "extended" });
+    expect(await countAt("2022-12-15T10:00:00.000Z")).toEqual({ outcome: "final" });
+  });
+
+  it("never counts as a copy", async () => {
+    await reportAt(lineDownSince, { sending: "held" });
+    expect(await countAt("2024-01-01T00:00:00.000Z")).toMatchObject({ outcome: "extended" });
+    expect((await deps.ballotBoxes.find(anId("s", 1), 1))?.state).toBe("open");
+  });
+
+  it("does not take its dead line as an excuse for unsent emails", async () => {
+    const mailRecords = { ...deps.mailRecords, findOldestUnsentTime: () => Promise.resolve(lineDownSince) };
+    await reportAt(lineDownSince, { lineDownSince });
+    deps.setNow("2022-10-14T11:00:00.000Z");
+    const output = await watchOperation({ ...deps, mailRecords }, { outages: [] });
+    expect(output).toMatchObject({ oldestUnsentMailSeconds: 3 * 3600 });
   });
 });
 

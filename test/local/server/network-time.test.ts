@@ -13,6 +13,7 @@ const outage = { from: "2022-10-10T01:00:00.000Z", to: "2022-10-10T11:00:00.000Z
 const answer = {
   sending: "live",
   isVotingPossible: true,
+  hasOpenVote: false,
   extendedVotes: 0,
   silentVotes: 0,
   oldestUnsentMailSeconds: 0,

@@ -40,6 +40,22 @@ export const listOutages = (
     ? mergeOutages([...outages, { from: checkedAt, to: now }])
     : outages;
 
+type Reachability = Pick<OperationStatus, "unreachablePeriods" | "unreachableSince">;
+
+/** Begins, continues or ends the period in which no voter can reach the system. `since` is set while it lasts. */
+export function recordReachability(status: Reachability, since: Instant | undefined, now: Instant): Reachability {
+  const { unreachableSince, unreachablePeriods = [] } = status;
+  if (since !== undefined) return { unreachableSince: unreachableSince ?? since };
+  if (unreachableSince === undefined) return {};
+
+  const periods = cutOffOutages([...unreachablePeriods, { from: unreachableSince, to: now }], now);
+  return { unreachableSince: undefined, unreachablePeriods: periods };
+}
+
+/** Lists the outages and the ended periods in which no voter could reach the system. */
+export const listLostPeriods = (status: OperationStatus, now: Instant): Outage[] =>
+  mergeOutages([...listOutages(status, now), ...(status.unreachablePeriods ?? [])]);
+
 type Round = Pick<Session, "closesAt" | "extensions" | "opensAt" | "results">;
 
 /** Returns when voting in the current round began. */

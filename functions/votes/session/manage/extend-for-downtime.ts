@@ -5,7 +5,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { RoundExtension } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { changeClosingTime } from "../update-session.ts";
-import { listOutages, planDowntimeExtension } from "./downtime.rules.ts";
+import { listLostPeriods, planDowntimeExtension } from "./downtime.rules.ts";
 
 /**
  * Extends the open round by the time in which voting was impossible, counted from now if the closing time has passed.
@@ -18,7 +18,7 @@ export async function extendForDowntime(
   const { id, round, state, closesAt: from, closedEarly } = session;
   if (state !== "open" || closedEarly?.round === round) return undefined;
   const at = deps.clock.now();
-  const plan = planDowntimeExtension(session, listOutages(await deps.operation.load(), at), at);
+  const plan = planDowntimeExtension(session, listLostPeriods(await deps.operation.load(), at), at);
   if (!plan) return undefined;
   const box = await deps.ballotBoxes.find(id, round);
   if (box?.state !== "open" || box.cast >= box.members) return undefined;

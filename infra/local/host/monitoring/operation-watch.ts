@@ -6,6 +6,7 @@ import { deleteLossNote, readLossNote } from "../backup/loss-note.ts";
 import { readSendingState, writeSendingState } from "../backup/sending-state.ts";
 import type { VirtualClock } from "../clock.ts";
 import type { Invocation, Invoke } from "../functions/invocation.ts";
+import type { LineWatch } from "../server/line-watch.ts";
 import type { DowntimeLog } from "./downtime-log.ts";
 
 const watchFunction = "WatchOperation";
@@ -24,6 +25,8 @@ type WatchOptions = {
   readonly hasOwnDatabase: boolean;
   /** Whether the host refuses every form, and so every ballot. */
   readonly refusesForms: () => boolean;
+  /** Only a server has an internet line. */
+  readonly line?: LineWatch | undefined;
   /** While it is not, no beat or outage is recorded and no vote is counted. */
   readonly isClockTrusted: () => boolean;
   readonly onFatalError: (error: unknown) => void;
@@ -32,6 +35,8 @@ type WatchOptions = {
 export type OperationWatch = {
   /** Like `invoke`, but it supplies the outages to scheduled checks, and checks before each count. */
   readonly invoke: Invoke;
+  /** Notes a request from outside. If that ends an outage of the line, it resolves once the votes are extended. */
+  readonly noteVisitor: () => Promise<void>;
   /** Whether the data is a copy that has not been declared live. */
   readonly isHeld: () => boolean;
   readonly isCertificateExpired: () => boolean;
@@ -44,24 +49,35 @@ const unavailable: Invocation = {
 };
 
 /**
- * Tells `WatchOperation` what only the host knows: when it was down, whether its data is a copy, and what a restore lost. Start it before
- * any workflow runs, so that an overdue vote is extended and a copy sends nothing.
+ * Tells `WatchOperation` what only the host knows: when it or its line was down, whether its data is a copy, and what a
+ * restore lost. Start it before any workflow runs, so that an overdue vote is extended and a copy sends nothing.
  */
 export async function startOperationWatch(options: WatchOptions): Promise<OperationWatch> {
-  const { folder, clock, downtime, invoke, hasOwnDatabase, onFatalError } = options;
+  const { folder, clock, downtime, invoke, hasOwnDatabase, line, onFatalError } = options;
   let downSince: number | undefined;
   let isStopped = false;
   let latest: WatchOperationOutput | undefined;
   let cancelRetry: () => void = () => undefined;
 
+  let lineRecovery = Promise.resolve();
+
   const check = async (sending?: "live" | "held"): Promise<Invocation> => {
+    // A copy sends nothing, and is an outage anyway. Before the first answer, a vote may be open.
+    const isCopy = (sending ?? latest?.sending) === "held";
+    if (isCopy || latest?.hasOpenVote === false) line?.assumeUp();
+    else await line?.probe();
+    return report(sending);
+  };
+
+  const report = async (sending?: "live" | "held"): Promise<Invocation> => {
     if (!options.isClockTrusted()) return unavailable;
     downtime.noteGap();
     const startedAt = clock.now();
     if (downSince !== undefined) downtime.add(downSince);
     const outages = downtime.unreported();
     const lost = readLossNote(folder);
-    const invocation = await invoke(watchFunction, JSON.stringify({ sending, outages, lost }));
+    const lineDownSince = toInstant(line?.downSince());
+    const invocation = await invoke(watchFunction, JSON.stringify({ sending, outages, lineDownSince, lost }));
     if (isStopped) return invocation;
     const isAnswered = invocation.outcome === "answered";
     if (isAnswered) downtime.markReported(outages);
@@ -133,6 +149,10 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
       if (name === "TallySession" && (await check()).outcome !== "answered") return unavailable;
       return invoke(name, payload);
     },
+    noteVisitor: () => {
+      if (line?.noteVisitor() === true) lineRecovery = report().then(() => undefined, onFatalError);
+      return lineRecovery;
+    },
     isHeld: () => latest?.sending === "held",
     isCertificateExpired: () => {
       const expiresAt = latest?.certificateExpiresAt;
@@ -145,6 +165,8 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
     },
   };
 }
+
+const toInstant = (ms: number | undefined) => (ms === undefined ? undefined : new Date(ms).toISOString());
 
 /** Without this, a restored copy would print a revoked award's certificate until the next hourly run. */
 async function restoreAmendments(invoke: Invoke): Promise<void> {

@@ -16,14 +16,16 @@ import type { HealthProblemStates } from "../gateway/health-problems.ts";
 import { openPublicServer } from "../gateway/public-server.ts";
 import type { Figure } from "../monitoring/figures.ts";
 import type { HostMonitor } from "../monitoring/host-monitor.ts";
+import type { OperationWatch } from "../monitoring/operation-watch.ts";
 import type { Endpoints } from "../settings.ts";
 import { createAlarmReporter } from "./alarm-mails.ts";
 import { createBackupWatch } from "./backup-watch.ts";
 import { startClockGuard, withClockGuard } from "./clock-guard.ts";
 import { createDiskWatch, type DiskWatch, withDiskGuard } from "./disk-watch.ts";
+import { withVisitorNote } from "./line-watch.ts";
 import { openOperatorPort } from "./operator-port.ts";
 import { readServerSettings } from "./server-settings.ts";
-import { createSmtpClient, type SmtpClient } from "./smtp-client.ts";
+import { createSmtpClient, isMailServerAnswering, type SmtpClient } from "./smtp-client.ts";
 import { type RelayOptions, startSmtpRelay } from "./smtp-relay.ts";
 
 type HostParts = {
@@ -34,7 +36,7 @@ type HostParts = {
   readonly invoke: Invoke;
   readonly folder: { readonly announce: (url: string) => void };
   readonly monitor: HostMonitor;
-  readonly watch: { readonly isHeld: () => boolean } | undefined;
+  readonly watch: Pick<OperationWatch, "isHeld" | "noteVisitor"> | undefined;
 };
 
 /** What turns the embedded host into a server for real people. */
@@ -44,6 +46,7 @@ export type ServerMode = Disposable & {
   readonly mailDailyLimit: string;
   readonly disk: DiskWatch;
   readonly isClockTrusted: () => boolean;
+  readonly isMailServerAnswering: () => Promise<boolean>;
   /** For `/healthz`. */
   readonly listProblems: (figures: readonly Figure[]) => HealthProblemStates;
   readonly mailRelay: (options: RelayOptions) => (port: number) => Promise<Emulator>;
@@ -110,6 +113,7 @@ export async function prepareServerMode(
     mailDailyLimit,
     disk,
     isClockTrusted: clockGuard.isTrusted,
+    isMailServerAnswering: () => isMailServerAnswering(settings.smtp),
     listProblems: (figures) => ({
       "disk-full": disk.state() === "full",
       "mail-failing":
@@ -134,7 +138,8 @@ export async function prepareServerMode(
         clock.at(clock.now() + alarmCheckMs, checkAlarms);
       };
       clock.at(clock.now() + alarmCheckMs, checkAlarms);
-      const site = withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, host.gateway);
+      const gateway = host.watch ? withVisitorNote(host.watch.noteVisitor, host.gateway) : host.gateway;
+      const site = withFileProxy({ storeUrl: host.endpoints.s3, publicUrl }, gateway);
       return withClockGuard(clockGuard, helpLine, withDiskGuard(disk, site));
     },
     [Symbol.dispose]: () => {

@@ -22,26 +22,15 @@ export type SmtpClient = {
 };
 
 export function createSmtpClient(settings: SmtpSettings): SmtpClient {
-  const { host, port, hasImplicitTls, isLoopback, clientName, auth } = settings;
+  const { auth } = settings;
   const transport = createTransport({
+    ...toConnectionOptions(settings),
     pool: true,
     // Microsoft 365 answers a fourth connection with "432 4.3.2".
     maxConnections: 3,
     // The outbox owns the retries.
     maxRequeues: 0,
-    host,
-    port,
-    name: clientName,
     ...(auth && { auth }),
-    secure: hasImplicitTls,
-    requireTLS: !isLoopback,
-    // A local server needs no TLS, so the self-signed certificate that it often offers is no worse.
-    tls: { rejectUnauthorized: hasImplicitTls || !isLoopback },
-    // Nodemailer counts DNS, the greeting and STARTTLS towards this time.
-    connectionTimeout: 30_000,
-    socketTimeout: 60_000,
-    disableFileAccess: true,
-    disableUrlAccess: true,
   });
 
   let isFailing = false;
@@ -60,6 +49,32 @@ export function createSmtpClient(settings: SmtpSettings): SmtpClient {
     },
   };
 }
+
+/** Greets the mail server. It does not sign in, because providers lock an account after many logins. A refusal is an answer. */
+export function isMailServerAnswering(settings: SmtpSettings): Promise<boolean> {
+  const isAnswer = (thrown: unknown) => {
+    const error = SmtpError.parse(thrown instanceof Error ? thrown : {});
+    return error.responseCode > 0 || !isConnectionFailure(error);
+  };
+  return createTransport(toConnectionOptions(settings))
+    .verify()
+    .then(() => true, isAnswer);
+}
+
+const toConnectionOptions = ({ host, port, hasImplicitTls, isLoopback, clientName }: SmtpSettings) => ({
+  host,
+  port,
+  name: clientName,
+  secure: hasImplicitTls,
+  requireTLS: !isLoopback,
+  // A local server needs no TLS, so the self-signed certificate that it often offers is no worse.
+  tls: { rejectUnauthorized: hasImplicitTls || !isLoopback },
+  // Nodemailer counts DNS, the greeting and STARTTLS towards this time.
+  connectionTimeout: 30_000,
+  socketTimeout: 60_000,
+  disableFileAccess: true,
+  disableUrlAccess: true,
+});
 
 const SmtpError = z.object({
   message: z.string().catch(""),

@@ -1,0 +1,105 @@
+// @module-tag premerge
+
+import type { IncomingMessage } from "node:http";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { writeSendingState } from "#infra/local/host/backup/sending-state.ts";
+import { openClockWithDowntimeLog } from "#infra/local/host/monitoring/downtime-log.ts";
+import { startOperationWatch } from "#infra/local/host/monitoring/operation-watch.ts";
+import { createLineWatch, isFromOutside } from "#infra/local/host/server/line-watch.ts";
+import { readSmtpUrl } from "#infra/local/host/server/server-settings.ts";
+import { isMailServerAnswering } from "#infra/local/host/server/smtp-client.ts";
+import { WatchOperationInput } from "#schemas/runtime/operation.ts";
+import { createTestFolder } from "../s3/test-store.ts";
+import { startSmtpInbox } from "./smtp-inbox.ts";
+
+const toSettings = (url: string) => ({ ...readSmtpUrl(url), clientName: "suyton.example" });
+
+async function startWatch(smtpUrl: string, hasOpenVote = true) {
+  const folder = await createTestFolder();
+  writeSendingState(folder, "live");
+  const { clock, downtime } = openClockWithDowntimeLog(folder, undefined);
+  const answer = { sending: "live", isVotingPossible: true, hasOpenVote };
+  const counts = { extendedVotes: 0, silentVotes: 0, oldestUnsentMailSeconds: 0 };
+
+  /** For each check, whether it reported the line as down. */
+  const reports: boolean[] = [];
+  const watch = await startOperationWatch({
+    folder,
+    clock,
+    downtime,
+    line: createLineWatch(() => isMailServerAnswering(toSettings(smtpUrl)), clock.now),
+    isClockTrusted: () => true,
+    hasOwnDatabase: true,
+    refusesForms: () => false,
+    onFatalError: (error) => expect.unreachable(String(error)),
+    invoke: (name, payload) => {
+      if (name === "WatchOperation") reports.push("lineDownSince" in WatchOperationInput.parse(JSON.parse(payload)));
+      return Promise.resolve({ outcome: "answered", payload: JSON.stringify({ ...answer, ...counts }) });
+    },
+  });
+  onTestFinished(watch.stop);
+  return { ...watch, reports, check: () => watch.invoke("WatchOperation", "{}") };
+}
+
+it("reports a silent mail server before a count, until it answers, and never signs in", async () => {
+  const onAuth = vi.fn<() => void>();
+  await using inbox = await startSmtpInbox({ onAuth });
+  const watch = await startWatch(inbox.url());
+  await watch.check();
+
+  await inbox.stop();
+  await watch.invoke("TallySession", "{}");
+  await inbox.restart();
+  await watch.check();
+
+  expect(watch.reports).toEqual([false, true, false]);
+  expect(onAuth).not.toHaveBeenCalled();
+});
+
+it("ends the outage for a visitor from outside, and starts none until the mail server was back", async () => {
+  await using inbox = await startSmtpInbox();
+  const watch = await startWatch(inbox.url());
+  await inbox.stop();
+  await watch.check();
+
+  await Promise.all([watch.noteVisitor(), watch.noteVisitor()]);
+  await watch.check();
+  expect(watch.reports).toEqual([true, false, false]);
+
+  await inbox.restart();
+  await watch.check();
+  await inbox.stop();
+  await watch.check();
+  expect(watch.reports.slice(3)).toEqual([false, true]);
+});
+
+it("does not probe while no vote is open", async () => {
+  await using inbox = await startSmtpInbox();
+  const watch = await startWatch(inbox.url(), false);
+  await watch.check();
+  await inbox.stop();
+  await watch.check();
+  expect(watch.reports).toEqual([false, false]);
+});
+
+it("takes a mail server's refusal for an answer", async () => {
+  await using inbox = await startSmtpInbox({
+    onConnect: (_session, done) => {
+      done(Object.assign(new Error("Busy"), { responseCode: 421 }));
+    },
+  });
+  expect(await isMailServerAnswering(toSettings(inbox.url()))).toBe(true);
+});
+
+it.each([
+  [undefined, false],
+  ["203.0.113.7", true],
+  ["2001:db8::7", true],
+  ["192.168.1.20", false],
+  ["::ffff:10.0.0.3", false],
+  ["203.0.113.7, 172.16.0.9", false],
+  ["unknown", false],
+])("takes a request that the proxy forwards for %s as from outside: %s", (forwarded, isOutside) => {
+  const request = { headers: { "x-forwarded-for": forwarded }, socket: { remoteAddress: "127.0.0.1" } };
+  expect(isFromOutside(request as unknown as IncomingMessage)).toBe(isOutside);
+});
