@@ -22,8 +22,8 @@ import { commendationMessages } from "./commendation.messages.ts";
 
 export type CommendByListProps = {
   readonly season: Season;
-  /** The season has a list that is drawn but not signed. */
-  readonly hasDraft: boolean;
+  /** The unsigned list that is being drawn again. */
+  readonly draftId: string | undefined;
   readonly form: FormState;
   readonly lines: string;
   readonly linesError?: string | undefined;
@@ -34,7 +34,7 @@ export type CommendByListProps = {
 
 export function CommendByListPage(props: CommendByListProps) {
   const pageContext = usePageContext();
-  const { season, form, linesError, problems = [], notes = [] } = props;
+  const { season, draftId, form, linesError, problems = [], notes = [] } = props;
   const { language } = pageContext;
   const messages = commendationMessages[language];
   const { prepare, issue } = getSubmissionMessages(language, "decision");
@@ -63,8 +63,8 @@ export function CommendByListPage(props: CommendByListProps) {
         <Notice kind="info" title={messages.checkNotes} />
       )}
       <PageHead title={messages.title} caption={season.name} lead={messages.lead} />
-      {props.hasDraft && <p>{messages.replaces}</p>}
-      <form method="post" enctype="multipart/form-data" action={path}>
+      {draftId !== undefined && <p>{messages.replaces}</p>}
+      <form method="post" enctype="multipart/form-data" action={draftId === undefined ? path : `${path}&draft=${draftId}`}>
         <CsrfField />
         <TextArea
           name="lines"

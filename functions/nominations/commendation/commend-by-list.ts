@@ -36,7 +36,7 @@ type OwnSeason = Awaited<ReturnType<typeof loadOwnSeason>>;
 /**
  * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become no nominations, so
  * a long list starts no workflow and fills no shared queue. A row takes its nominee's waiting dossier, so that the
- * decision ends it.
+ * decision ends it. With `?draft=`, it replaces that unsigned list.
  */
 export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
   const own = await loadOwnSeason(deps, request);
@@ -47,11 +47,10 @@ export async function commendByList(deps: ListDeps, request: SenderRequest): Pro
   return showListForm(deps, request, own);
 }
 
-/** The form starts from the season's unsigned list, if there is one. */
+/** The form starts from the list that is drawn again, if there is one. */
 async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own: OwnSeason): Promise<Reply> {
-  const { alliance, season, existing } = own;
+  const { alliance, season, existing, draft } = own;
   const today = toLocalDate(deps.clock.now());
-  const draft = findUnsignedList(own);
   const signer = (draft ?? existing[0])?.signer;
   const form = defineListForm(pageContext.language, own, today).blank({
     number: draft?.number?.toString(),
@@ -66,7 +65,7 @@ async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own:
   const stored = source && (await deps.files.download(source.key, source.versionId));
   const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
 
-  return htmlReply(pageContext, CommendByListPage, { season, hasDraft: draft !== undefined, form, lines });
+  return htmlReply(pageContext, CommendByListPage, { season, draftId: draft?.id, form, lines });
 }
 
 async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeason): Promise<Reply> {
@@ -75,7 +74,7 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   const { alliance, season, existing } = own;
   const messages = commendationMessages[language];
   const today = toLocalDate(deps.clock.now());
-  const props = { season, hasDraft: findUnsignedList(own) !== undefined };
+  const props = { season, draftId: own.draft?.id };
 
   const earlierSigners = { signer: existing.map(({ signer }) => signer.name) };
   const form = defineListForm(language, own, today).parse(request.form, undefined, earlierSigners);
@@ -113,6 +112,7 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
     signer: { name: signer, signsAs },
     listed,
     listText: lines,
+    redrawnId: request.query.get("draft") ?? undefined,
     sharedMerit: normaliseMerit(sharedMerit) || undefined,
     existing,
   });
@@ -141,9 +141,6 @@ function defineListForm(language: Language, { alliance, season, existing }: OwnS
   );
 }
 
-const findUnsignedList = ({ season, existing }: OwnSeason) =>
-  existing.find(({ seasonId, state, listSource }) => seasonId === season.id && state === "drawn" && listSource);
-
 async function loadOwnSeason(deps: ListDeps, { query, seats }: SenderRequest) {
   const { registry } = deps;
   const id = Slug.safeParse(query.get("commend")).data;
@@ -154,7 +151,12 @@ async function loadOwnSeason(deps: ListDeps, { query, seats }: SenderRequest) {
   const alliance = alliances.find((one) => one.id === season?.allianceId);
   if (!alliance || !season?.awards.includes("COMMENDATION") || season.removed)
     throw new NotFound("The sender's alliance has no such season with letters of commendation");
-  return { alliance, season, existing: await listOwnSubmissions(deps, alliance) };
+
+  const existing = await listOwnSubmissions(deps, alliance);
+  const draft = existing.find(
+    (one) => one.id === query.get("draft") && one.seasonId === season.id && one.state === "drawn" && one.listSource,
+  );
+  return { alliance, season, existing, draft };
 }
 
 /** A sheet that lacks the headings of a mixed list may be a list of collectives. */

@@ -162,7 +162,7 @@ function redrawUrl({ submission }: SubmissionProps): string {
   const pageContext = usePageContext();
   const { id, allianceId, seasonId, kind, listSource } = submission;
   const query = listSource
-    ? { commend: seasonId }
+    ? { commend: seasonId, draft: id }
     : { alliance: allianceId, season: seasonId, ...(kind && { kind }), draft: id };
   return `${listUrlOf(pageContext)}?${new URLSearchParams(query).toString()}`;
 }

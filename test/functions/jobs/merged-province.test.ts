@@ -54,10 +54,10 @@ const listTasks = async (kind: string, id?: string) =>
     .flatMap((task) => (task.kind === kind ? [task.subject.id] : []));
 const send = async (id: string) => deps.request(await viewer(), id, { fields: { how: "scan" } });
 
-async function drawList(who: Parameters<typeof deps.request>[0], number: string) {
+async function drawList(who: Parameters<typeof deps.request>[0], number: string, query = "") {
   const heading = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own" };
   const fields = { ...heading, lines: "HTX Pô Kô" };
-  const { headers } = await deps.request(who, `?commend=${season}`, { fields });
+  const { headers } = await deps.request(who, `?commend=${season}${query}`, { fields });
   return headers!["location"]!.split("/").at(-1)!;
 }
 
@@ -77,8 +77,8 @@ it("lets the successor finish a list that was out for signature", async () => {
 it("lets the successor draw that list again in its own name", async () => {
   const old = await drawList("lan", "1");
   await mergeTwice();
-  expect(parsePage(await deps.request(await viewer(), `?commend=${season}`)).html).toContain("HTX Pô Kô</textarea>");
-  const id = await drawList(await viewer(), "1");
+  expect(parsePage(await deps.request(await viewer(), `?commend=${season}&draft=${old}`)).html).toContain("HTX Pô Kô</textarea>");
+  const id = await drawList(await viewer(), "1", `&draft=${old}`);
   expect((await deps.submissions.find(old))?.state).toBe("replaced");
   expect(await listTasks("unsignedList")).toEqual([id]);
 });

@@ -38,6 +38,8 @@ type DrawInput = Pick<
   readonly listed: readonly (Listed & Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
   /** The lines of a typed or uploaded list. */
   readonly listText?: string;
+  /** The paper whose list is being drawn again. */
+  readonly redrawnId?: string | undefined;
   /** The alliance's submissions, newest first, and those of the alliances that it took over. */
   readonly existing: readonly ProvinceSubmission[];
 };
@@ -51,8 +53,9 @@ type DrawResult =
 type DrawnDocument = ReturnType<typeof buildCommendationDocuments> | ReturnType<typeof buildSubmissionDocument>;
 
 /**
- * Draws a submission, which replaces the season's unsent one for the same addressee or the same dossiers. The id
- * follows from the content and what it replaces, so a repeat draws nothing new.
+ * Draws a submission, which replaces the season's unsent one for the same addressee or the same dossiers. A list
+ * replaces only the paper that it draws again. The id follows from the content and what it replaces, so a repeat draws
+ * nothing new.
  */
 export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<DrawResult> {
   const { alliance, kind, number, date } = posted;
@@ -67,13 +70,21 @@ export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<D
   const [unprintable] = findUnprintableTexts(document);
   if (unprintable) return { outcome: "unprintable", ...unprintable };
 
-  const replaced = selectSameSeasonAndKind(input).filter((one) => one.state === "drawn" && isReplacedBy(one, input));
-  const entries = markRepeatedNames(buildEntries(input, facts.organisations), selectOtherDecisions(input, replaced));
-  const contentHash = deps.hasher(canonicalJson({ document, entries }));
-  const identical = replaced.find((one) => one.contentHash === contentHash);
+  const unmarked = buildEntries(input, facts.organisations);
+  const buildContent = (ignored: readonly ProvinceSubmission[]) => {
+    const marked = markRepeatedNames(unmarked, selectOtherDecisions(input, ignored));
+    return { entries: marked, contentHash: deps.hasher(canonicalJson({ document, entries: marked })) };
+  };
+  const drafts = selectSameSeasonAndKind(input).filter(({ state }) => state === "drawn");
+  const replaced = drafts.filter((one) => isReplacedBy(one, input));
+  // A list that is posted twice must not count as a repetition of its own names.
+  const repeatable = input.listText === undefined ? replaced : drafts;
+  const identical = repeatable.find((one) => one.contentHash === buildContent([...replaced, one]).contentHash);
   if (identical) return { outcome: "drawn", id: identical.id };
 
-  const id = await deriveDraftId(deps, { contentHash, seasonId: input.season.id }, replaced[0]?.id ?? "");
+  const { entries, contentHash } = buildContent(replaced);
+  const replacedId = input.redrawnId ?? replaced[0]?.id ?? "";
+  const id = await deriveDraftId(deps, { contentHash, seasonId: input.season.id }, replacedId);
   const files = await drawAndStoreFiles(deps, { id, contentHash }, document, input);
   const ballots = listBallots([...rankings.values()]);
   const paper: ProvinceSubmission = {
@@ -215,8 +226,8 @@ async function deriveDraftId(
 
 /** Merged alliances may each have left a draft for one addressee, on different dossiers. */
 function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
-  const { alliance, addressee, listed, listText } = input;
-  if (draft.listSource || listText !== undefined) return draft.listSource !== undefined && listText !== undefined;
+  const { alliance, addressee, listed, listText, redrawnId } = input;
+  if (draft.listSource || listText !== undefined) return draft.listSource !== undefined && draft.id === redrawnId;
   return (
     (draft.allianceId === alliance.id && draft.addressee === addressee) ||
     draft.entries.some(({ nominationId }) => listed.some(({ id }) => id === nominationId))

@@ -134,6 +134,25 @@ describe("drawing", () => {
 });
 
 describe("drawing again", () => {
+  it("is the only way to replace a list, so a second list leaves the first and its signed copy", async () => {
+    const first = await drawSignedList();
+    const other = { lines: "Lê An; HTX Pô Kô; Kế toán" };
+    expect((await open(listAddress)).html).not.toContain("HTX Pô Kô</textarea>");
+    const second = await drawList(other);
+    expect(await drawList(other)).toBe(second);
+
+    const redraw = (await open(second)).links.find(({ href }) => href.includes("commend="))!.href;
+    const address = redraw.slice(redraw.indexOf("?"));
+    expect((await open(address)).html).toContain(`draft=${second}"`);
+    const corrected = { lines: "Lê An; HTX Pô Kô; Kế toán trưởng" };
+    const third = await drawList(corrected, address);
+    expect(await drawList(corrected, address)).toBe(third);
+
+    await file(first, { date: "10/10/2022" });
+    const papers = await Promise.all([first, second, third].map(find));
+    expect(papers.map(({ state }) => state)).toEqual(["issued", "replaced", "drawn"]);
+  });
+
   it("keeps the ticks and the empty number, and shows a newcomer unticked", async () => {
     const id = await drawSignedProposal();
     const nominee = { kind: "individual", name: "Lê An", position: "Kế toán", organisationId: "htx-po-ko" } as const;
