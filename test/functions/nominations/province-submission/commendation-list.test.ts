@@ -142,8 +142,8 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
-const upload = (csv: string, date = "10/10/2022") =>
-  deps.request("lan", `?commend=${aProvincialSeason().id}`, {
+const upload = (csv: string, date = "10/10/2022", query = "") =>
+  deps.request("lan", `?commend=${aProvincialSeason().id}${query}`, {
     fields: { number: "1", date, signer: "Trần Bình", signsAs: "own" },
     file: Buffer.from(csv),
   });
@@ -190,8 +190,8 @@ it("keeps the latest drawn list on the reviewer's home page until it is signed",
     (await loadTasks(deps, signedInAs(person))).rows
       .flatMap(({ tasks }) => tasks)
       .filter(({ href }) => href?.startsWith("/submissions/"));
-  await upload("Tên đơn vị\nHTX Pô Kô\n");
-  const path = (await upload("Tên đơn vị\nHTX Pô Kô\n", "09/10/2022")).headers!["location"]!;
+  const draft = (await upload("Tên đơn vị\nHTX Pô Kô\n")).headers!["location"]!.split("/").at(-1)!;
+  const path = (await upload("Tên đơn vị\nHTX Pô Kô\n", "09/10/2022", `&draft=${draft}`)).headers!["location"]!;
   expect(await listTasks("lan")).toMatchObject([
     { kind: "unsignedList", href: path, subject: { name: expect.stringContaining("01/QĐ") } },
   ]);
@@ -203,16 +203,16 @@ it("keeps the latest drawn list on the reviewer's home page until it is signed",
 });
 
 it("warns of a name that another decision of the year has, but not of the draft that it replaces", async () => {
-  const draw = async (number: string, lines: string) => {
-    const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}`, {
+  const draw = async (number: string, lines: string, query = "") => {
+    const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}${query}`, {
       fields: { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines },
     });
     const id = headers!["location"]!.split("/").at(-1)!;
     return { id, text: parsePage(await deps.request("lan", id)).text };
   };
   const warning = "đã có tên trong quyết định số 07/QĐ";
-  await draw("7", "Lê An; HTX Pô Kô; Kế toán");
-  const first = await draw("7", "Lê An; HTX Pô Kô; Kế toán; Tốt");
+  const draft = await draw("7", "Lê An; HTX Pô Kô; Kế toán");
+  const first = await draw("7", "Lê An; HTX Pô Kô; Kế toán; Tốt", `&draft=${draft.id}`);
   expect(first.text).not.toContain(warning);
   await deps.uploadScan(first.id, "submission-letter");
   await deps.request("lan", first.id, { fields: { how: "scan" } });

@@ -102,8 +102,8 @@ describe("a list's shared merit", () => {
   });
 
   it("is in the form when the list is drawn again", async () => {
-    await draw("HTX Pô Kô", { sharedMerit });
-    const form = parsePage(await deps.request("lan", query));
+    const { paperId } = await draw("HTX Pô Kô", { sharedMerit });
+    const form = parsePage(await deps.request("lan", `${query}&draft=${paperId}`));
     expect(form.labelled("Thành tích chung")?.getAttribute("value")).toBe(sharedMerit);
   });
 });
