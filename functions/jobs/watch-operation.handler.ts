@@ -5,7 +5,13 @@ import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { recordMetric, reportFailure } from "#functions/platform/report-failure.ts";
 import { step } from "#functions/serving/step.ts";
-import { cutOffOutages, listLostPeriods, listOutages, recordReachability, sumOutageSeconds } from "#functions/votes/session/manage/downtime.rules.ts";
+import {
+  cutOffOutages,
+  listLostPeriods,
+  listOutages,
+  recordReachability,
+  sumOutageSeconds,
+} from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
 import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
 import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";

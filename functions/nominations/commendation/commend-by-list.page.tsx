@@ -64,7 +64,11 @@ export function CommendByListPage(props: CommendByListProps) {
       )}
       <PageHead title={messages.title} caption={season.name} lead={messages.lead} />
       {draftId !== undefined && <p>{messages.replaces}</p>}
-      <form method="post" enctype="multipart/form-data" action={draftId === undefined ? path : `${path}&draft=${draftId}`}>
+      <form
+        method="post"
+        enctype="multipart/form-data"
+        action={draftId === undefined ? path : `${path}&draft=${draftId}`}
+      >
         <CsrfField />
         <TextArea
           name="lines"

@@ -77,7 +77,9 @@ it("lets the successor finish a list that was out for signature", async () => {
 it("lets the successor draw that list again in its own name", async () => {
   const old = await drawList("lan", "1");
   await mergeTwice();
-  expect(parsePage(await deps.request(await viewer(), `?commend=${season}&draft=${old}`)).html).toContain("HTX Pô Kô</textarea>");
+  expect(parsePage(await deps.request(await viewer(), `?commend=${season}&draft=${old}`)).html).toContain(
+    "HTX Pô Kô</textarea>",
+  );
   const id = await drawList(await viewer(), "1", `&draft=${old}`);
   expect((await deps.submissions.find(old))?.state).toBe("replaced");
   expect(await listTasks("unsignedList")).toEqual([id]);
