@@ -30,7 +30,7 @@ export const fairnessMessages = defineMessages({
         `Các năm đã chọn nhiều hơn thế, nên báo cáo lấy những năm gần nhất: ${from}–${to}. Muốn xem các năm trước, xin chọn lại hai năm.`,
     },
     basis: (nominated: number, awards: number, day: string) =>
-      `${nominated} hồ sơ đã nộp và ${awards} khen thưởng đã ghi trong giai đoạn này. Tên tỉnh, thành phố lấy theo ngày ${day}; tỉnh đã sáp nhập được tính vào tỉnh mới.`,
+      `${nominated} hồ sơ đã nộp và ${awards} khen thưởng đã ghi trong giai đoạn này. Báo cáo đếm các lần được chọn, nên tính cả khen thưởng sau đó bị thu hồi. Tên tỉnh, thành phố lấy theo ngày ${day}; tỉnh đã sáp nhập được tính vào tỉnh mới.`,
     nothing: {
       title: "Giai đoạn này chưa có số liệu",
       next: "Chưa có hồ sơ nào được nộp và chưa ghi khen thưởng nào cho lựa chọn này. Xin chọn năm khác hoặc danh hiệu khác.",
@@ -179,7 +179,7 @@ export const fairnessMessages = defineMessages({
         `More were chosen, so the latest of them are shown: ${from}–${to}. Choose other years to see earlier ones.`,
     },
     basis: (nominated, awards, day) =>
-      `${withCount(nominated, "dossier")} submitted and ${withCount(awards, "award")} on record in these years. Provinces are as of ${day}; a merged province counts towards its successor.`,
+      `${withCount(nominated, "dossier")} submitted and ${withCount(awards, "award")} on record in these years. The report counts choices, so it includes awards that were later revoked. Provinces are as of ${day}; a merged province counts towards its successor.`,
     nothing: {
       title: "There is nothing to count in these years",
       next: "No dossiers were submitted and no awards are on record for this selection. Choose other years or another award.",
