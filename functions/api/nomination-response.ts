@@ -59,7 +59,7 @@ export const toNominationListItem =
       due: turn?.deadline?.due ?? nomination.due,
       paused: turn && turn.deadline === undefined,
       waitsFor: NationalWaitSubject.optional().parse(turn?.waitsFor),
-      nominee: printedNominee(nomination),
+      nominee: { ...printedNominee(nomination), amendedPlace: nomination.amendedLine?.place?.to },
       stage,
       ending: NationalEnding.optional().parse(ending),
       season: withName(seasons, nomination.seasonId),
@@ -145,8 +145,12 @@ const commonFields = {
   nominee: z
     .object({
       kind: Nominee.shape.kind.describe("Whether the nominee is a person or a collective."),
-      name: Nominee.shape.name,
-      position: Nominee.shape.position.describe("A person’s job title."),
+      name: z.string().describe("The name, as any amendment of the decision gives it."),
+      position: z.string().optional().describe("A person’s job title, as any amendment of the decision gives it."),
+      amendedPlace: z
+        .string()
+        .optional()
+        .describe("The unit and address on the award, if an amendment changed them. `organisation` stays the same."),
     })
     .describe("Who is proposed for the award."),
   season: NamedRef.describe("The season in which the award is proposed."),

@@ -75,6 +75,8 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       files: fileNames.join("; "),
       decision: nomination.decisionNumber,
       correctedName: nomination.correction?.name,
+      correctedPosition: nomination.amendedLine?.kind?.to,
+      correctedPlace: nomination.amendedLine?.place?.to,
       correctedAward: nomination.correction && shortAwardName(nomination.correction.award)[language],
     })),
     awards: awards.map(({ award, year, citation, revokedBy }) => ({

@@ -1,3 +1,4 @@
+import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PledgeSummary } from "#functions/campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "#functions/campaigns/pledge.messages.ts";
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
@@ -36,7 +37,7 @@ export function NominationFacts(view: NominationView) {
 function AboutFold({ nomination, season, owner }: NominationView) {
   const { language } = usePageContext();
   const labels = dossierMessages[language];
-  const { nominee } = nomination;
+  const nominee = printedNominee(nomination);
   const result = withReference(traceMessages[language].folds.about, nomination, language);
   const renderText = (value = "") => (value === "" ? <span class="muted">{labels.none}</span> : value);
 

@@ -1,3 +1,4 @@
+import { AmendedLine } from "../documents/amended-line.ts";
 import * as z from "zod";
 import { AwardCodeSchema, SlotSchema, StageNameSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { Digest, Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
@@ -193,6 +194,8 @@ export const Nomination = z.object({
    * differs from `grantorAnswer`. No hash covers this copy, so `verify` recomputes it. Read it through `awardStanding`.
    */
   correction: z.object({ name: NonEmptyString, award: AwardCodeSchema, paper: NumberAndDate.optional() }).optional(),
+  /** Repeats the amendments of its decision, so `verify` recomputes it too. Read the post through `printedNominee`. */
+  amendedLine: AmendedLine.optional(),
   /** How many times its workflow was started. Set if an execution failed. */
   runs: PositiveInt.optional(),
   createdAt: Instant,

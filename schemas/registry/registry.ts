@@ -1,3 +1,4 @@
+import { AmendedLine } from "../documents/amended-line.ts";
 import * as z from "zod";
 import { signingCapacities, type SigningCapacity } from "../catalogue/documents/signing-capacities.ts";
 import { Id, Instant, LocalDate, Slug, PositiveInt, NonEmptyString } from "../primitives.ts";
@@ -214,6 +215,8 @@ export const PastAward = z.object({
   citation: z.string().optional(),
   /** The nominee's name as a later decision corrected it. */
   correctedTo: z.string().optional(),
+  /** Of a row that is `decidedHere`. */
+  amendedLine: AmendedLine.optional(),
   /** The citation of the decision that revoked the award. A revoked award no longer counts. */
   revokedBy: z.string().optional(),
   /** Written by a decision issued in this system, so data files cannot change it. */

@@ -26,8 +26,9 @@ const bookkeepingFields = [
   "press",
   // Only repeats the state of an earlier award, which the seat log covers.
   "voidedGrantId",
-  // Only repeats an amendment or a confirmed entry, with which `verify` compares it.
+  // Only repeat an amendment or a confirmed entry, with which `verify` compares them.
   "correction",
+  "amendedLine",
   // Only repeat an event and the ending of another nomination.
   "resubmittedTo",
   "renominates",

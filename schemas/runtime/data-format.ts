@@ -77,6 +77,7 @@ export const migrations = [
   { name: "list-withdrawn-grants", to: 11, scope: "table" },
   { name: "list-key-expiries", to: 14, scope: "table" },
   { name: "recount-open-nominations", to: 15, scope: "table" },
+  { name: "copy-amended-lines", to: 20, scope: "table" },
   { name: "separate-thematic-flags", to: 20, scope: "table" },
 ] as const;
 

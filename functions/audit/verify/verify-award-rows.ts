@@ -120,7 +120,7 @@ const holdsAward = (row: PastAward, signed: PastAward): boolean =>
   isSameName(row.nominee, signed.nominee);
 
 function rowFacts(row: PastAward): string {
-  const { organisationId, award, nominee, namesake, year, citation, correctedTo, revokedBy } = row;
+  const { organisationId, award, nominee, namesake, year, citation, correctedTo, amendedLine, revokedBy } = row;
   return canonicalJson({
     organisationId,
     award,
@@ -129,6 +129,7 @@ function rowFacts(row: PastAward): string {
     year,
     citation,
     correctedTo,
+    amendedLine,
     revokedBy,
   });
 }
@@ -138,5 +139,6 @@ export const describeRow = (row: PastAward): string =>
     `${row.award} of ${row.year} for ${row.nominee} (${row.organisationId})`,
     row.citation ?? "no citation",
     ...(row.correctedTo === undefined ? [] : [`corrected to ${row.correctedTo}`]),
+    ...[row.amendedLine?.kind, row.amendedLine?.place].flatMap((part) => (part ? `amended to ${part.to}` : [])),
     ...(row.revokedBy === undefined ? [] : [`revoked by ${row.revokedBy}`]),
   ].join("; ");

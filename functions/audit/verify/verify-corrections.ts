@@ -4,7 +4,7 @@ import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import { grantedAs } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
+import { findAmendedLine, findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { formatNominationLabel, type NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
@@ -12,22 +12,23 @@ import { tryRead } from "./read-records.ts";
 
 type CorrectionDeps = Pick<Deps, "decisions" | "earlierAwards" | "submissions">;
 type Correction = Nomination["correction"];
+type Copies = Pick<Nomination, "amendedLine" | "correction">;
 
-/** Recomputes each dossier's `correction`, which no hash covers. */
+/** Recomputes each dossier's `correction` and `amendedLine`, which no hash covers. */
 export async function verifyCorrections(
   deps: CorrectionDeps,
   records: readonly NominationRecord[],
 ): Promise<VerificationCheck> {
   const differences = await mapInBatches(records, async (record) => {
     const { nomination } = record;
-    const what = `${formatNominationLabel(nomination)}: corrected name and award`;
-    const expected = await tryRead(what, () =>
-      nomination.provinceSubmission && nomination.grantorAnswer
-        ? loadAnswerCorrection(deps, nomination, nomination.provinceSubmission.id)
-        : loadAmendedCorrection(deps, record),
-    );
+    const label = formatNominationLabel(nomination);
+    const what = `${label}: corrected name and award`;
+    const expected = await tryRead(what, () => loadExpectedCopies(deps, record));
     if (expected.outcome === "corrupt") return [expected.why];
-    return listDifferences([{ what, recorded: nomination.correction, found: expected.found }]);
+    return listDifferences([
+      { what, recorded: nomination.correction, found: expected.found.correction },
+      { what: `${label}: amended line`, recorded: nomination.amendedLine, found: expected.found.amendedLine },
+    ]);
   });
   return {
     checked: "Corrected names and awards on the dossiers, compared with the amendments and the confirmed entries.",
@@ -35,16 +36,25 @@ export async function verifyCorrections(
   };
 }
 
+async function loadExpectedCopies(deps: CorrectionDeps, record: NominationRecord): Promise<Copies> {
+  const { nomination } = record;
+  if (!nomination.provinceSubmission || !nomination.grantorAnswer) return loadAmendedCopies(deps, record);
+  return { correction: await loadAnswerCorrection(deps, nomination, nomination.provinceSubmission.id) };
+}
+
 /** An amendment counts once it is in the dossier's history, which the same write changes. */
-async function loadAmendedCorrection(
+async function loadAmendedCopies(
   { decisions }: CorrectionDeps,
   { nomination, events }: NominationRecord,
-): Promise<Correction> {
+): Promise<Copies> {
   const appliedIds = events.flatMap(({ kind, facts }) => (kind === "amended" ? [facts["decision"]] : []));
   const decision = appliedIds[0] && nomination.decisionId && (await decisions.find(nomination.decisionId));
-  if (!decision) return undefined;
+  if (!decision) return {};
   const amendedBy = decision.amendedBy?.filter(({ by }) => appliedIds.includes(by));
-  return findCorrection({ ...decision, amendedBy }, nomination.id);
+  return {
+    correction: findCorrection({ ...decision, amendedBy }, nomination.id),
+    amendedLine: findAmendedLine({ amendedBy }, nomination.id),
+  };
 }
 
 /** A line's first outcome is the grantor's answer, and each further one is a correction. */

@@ -1,7 +1,7 @@
 import type { Amendment, AmendmentSummary, Awardee, Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
+import { findAmendedLine, findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { compareDecisionNumbers, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
 
@@ -47,6 +47,12 @@ export function compareOldestFirst(a: AmendmentSummary, b: AmendmentSummary): nu
   return a.date < b.date ? -1 : 1;
 }
 
+/** Selects the amendments of the same decision that came after one, and that concern any of its awardees. */
+export function selectLaterAmendments(own: AmendmentSummary, all: readonly AmendmentSummary[]): AmendmentSummary[] {
+  const sharesAwardee = ({ nominationIds }: AmendmentSummary) => nominationIds.some((id) => own.nominationIds.includes(id));
+  return all.filter((other) => compareOldestFirst(own, other) < 0 && sharesAwardee(other));
+}
+
 export const isAmendedBy = ({ amendedBy = [] }: Decision, id: Id): boolean => amendedBy.some(({ by }) => by === id);
 
 export const isRestoredAmendment = ({ restoredAmendments = [] }: Decision, id: Id): boolean =>
@@ -65,7 +71,8 @@ export function withAmendedAward(nomination: Nomination, original: Decision): No
   if (!last) return nomination;
 
   const amended = { act: last.act, number: formatDecisionNumber(last.number), date: last.date };
-  return { ...nomination, amended, correction: findCorrection(original, nomination.id) };
+  const correction = findCorrection(original, nomination.id);
+  return { ...nomination, amended, correction, amendedLine: findAmendedLine(original, nomination.id) };
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Deps } from "#functions/ports/deps.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -41,11 +43,19 @@ export async function showAwards(
   return htmlReply(pageContext, AwardRecordPage, {
     unit,
     predecessors,
+    successor: await findSuccessor(deps, unit),
     url,
     awards: await loadUnitAwards(deps, unit, lineage),
     day: toLocalDate(deps.clock.now()),
     code: deps.drawCode(url),
   });
+}
+
+/** A merged alliance does not name its successor, but is among that one's predecessors. */
+async function findSuccessor({ registry }: Pick<Deps, "registry">, unit: Organisation): Promise<Organisation | undefined> {
+  if (unit.mergedInto !== undefined) return registry.findOrganisation(unit.mergedInto);
+  if (unit.kind !== "provincial-alliance" || unit.until === undefined) return undefined;
+  return (await registry.listAlliances()).find(({ predecessors }) => predecessors.includes(unit.id));
 }
 
 export const handler = page({

@@ -1,3 +1,5 @@
+import { describeAmendedLine } from "../amend/amended-line.messages.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { keepNumbersWhole } from "#functions/platform/components/document-numbers.tsx";
@@ -6,7 +8,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { QrCodeShape } from "#schemas/documents/document.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
 import { awardRecordMessages } from "./unit-awards.messages.ts";
@@ -18,6 +20,8 @@ type Props = {
   readonly unit: Organisation;
   /** The unit's predecessors before mergers. */
   readonly predecessors: readonly Pick<Organisation, "name">[];
+  /** The unit into which it was merged. */
+  readonly successor: Pick<Organisation, "id" | "name"> | undefined;
   readonly awards: Readonly<Record<"signed" | "unsigned", readonly ListedAward[]>>;
   readonly day: LocalDate;
   /** URL of this page, shown for readers of a printout. */
@@ -28,16 +32,11 @@ type Props = {
 /** Renders the public record of all of a unit's awards, for readers such as banks, buyers and members. */
 export function AwardRecordPage(props: Props) {
   const { language, mock } = usePageContext();
-  const { unit, predecessors, awards, day, url, code } = props;
+  const { unit, predecessors, awards, url, code } = props;
   const messages = awardRecordMessages[language];
-  const formatDay = language === "vi" ? formatOfficialDate : formatShortDate;
-  // On a trial system, the banner says that everything is a sample.
-  const validCount = awards.signed.filter(
-    ({ revokedBy, isSample }) => revokedBy === undefined && (mock || !isSample),
-  ).length;
   return (
     <Layout title={unit.name}>
-      <PageHead title={unit.name} caption={messages.over} lead={messages.lead(validCount, formatDay(day))} />
+      <PageHead title={unit.name} caption={messages.over} lead={summarise(props, language, mock)} />
       <SummaryList
         rows={[
           { label: messages.place, value: unit.place ?? unit.province },
@@ -46,7 +45,7 @@ export function AwardRecordPage(props: Props) {
             : [{ label: messages.registrationNumber, value: unit.registrationNumber }]),
         ]}
       />
-      {unit.until !== undefined && unit.until < day && <p>{messages.until(formatDay(unit.until))}</p>}
+      <Ending {...props} />
       {predecessors.length > 0 && <p>{messages.before(predecessors.map(({ name }) => name).join(", "))}</p>}
       <AwardTable {...props} caption={messages.over} rows={awards.signed} />
       {awards.unsigned.length > 0 && (
@@ -65,6 +64,33 @@ export function AwardRecordPage(props: Props) {
         </p>
       </div>
     </Layout>
+  );
+}
+
+const formatDay = (day: LocalDate, language: Language): string =>
+  language === "vi" ? formatOfficialDate(day) : formatShortDate(day);
+
+function summarise({ awards: { signed }, day }: Props, language: Language, isTrial: boolean): string {
+  const { lead, neverAwarded, noneStands } = awardRecordMessages[language];
+  const asOf = formatDay(day, language);
+  if (signed.length === 0) return neverAwarded(asOf);
+
+  // On a trial system, the banner says that everything is a sample.
+  const valid = signed.filter(({ revokedBy, isSample }) => revokedBy === undefined && (isTrial || !isSample));
+  return valid.length === 0 ? noneStands(asOf) : lead(valid.length, asOf);
+}
+
+function Ending({ unit: { until }, successor, day }: Props) {
+  const { language } = usePageContext();
+  if (until === undefined || until >= day) return null;
+
+  const { ended, merged } = awardRecordMessages[language];
+  const lastDay = formatDay(until, language);
+  if (!successor) return <p>{ended(lastDay)}</p>;
+  return (
+    <p>
+      {merged(lastDay)} <a href={routes.unitAwards(successor.id)}>{successor.name}</a>.
+    </p>
   );
 }
 
@@ -96,11 +122,16 @@ type AwardProps = { readonly award: ListedAward };
 function AwardCell({ unit, award }: Props & AwardProps) {
   const { language, mock } = usePageContext();
   const messages = awardRecordMessages[language];
-  const { nominee, correctedTo = nominee, revokedBy } = award;
+  const { nominee, correctedTo = nominee, amendedLine, revokedBy } = award;
+  // A registry file's correction has no decision to cite.
+  const awardedAs = amendedLine ? nominee : correctedTo;
   return (
     <div>
       {awardTitle(award.award, language)}
-      {correctedTo !== unit.name && <span class="facts">{messages.calledThen(correctedTo)}</span>}
+      {awardedAs !== unit.name && <span class="facts">{messages.calledThen(awardedAs)}</span>}
+      {describeAmendedLine(amendedLine, language).map((sentence) => (
+        <span class="facts">{sentence}</span>
+      ))}
       {award.isSample && !mock && <span class="facts">{messages.sample}</span>}
       {revokedBy !== undefined && <span class="facts">{messages.revoked(revokedBy)}</span>}
     </div>

@@ -41,7 +41,7 @@ export function ListMembers({ members }: { readonly members: readonly Nomination
           ]}
           rows={part.map((member) => ({
             name: <a href={routes.nomination(member.id)}>{printedNominee(member).name}</a>,
-            position: member.nominee.position ?? "",
+            position: printedNominee(member).position ?? "",
             state: describe(member),
           }))}
         />

@@ -114,13 +114,14 @@ type RowProps = Names & {
 
 export function DossierRow({ nomination, organisations, deadline, children }: RowProps) {
   const { language } = usePageContext();
-  const { id, nominee, reference } = nomination;
+  const { id, reference, amendedLine } = nomination;
+  const nominee = printedNominee(nomination);
   const unit = organisations.find((one) => one.id === nomination.ownerId);
-  const post = nominee.kind === "individual" ? [nominee.position, unit?.name] : [];
+  const post = nominee.kind === "individual" ? [nominee.position, amendedLine?.place?.to ?? unit?.name] : [];
   const award = shortAwardName(awardStanding(nomination).award)[language];
   return (
     <NameRow
-      name={printedNominee(nomination).name}
+      name={nominee.name}
       href={routes.nomination(id)}
       facts={[...post, award, reference && <span class="date">{reference}</span>, deadline]}
     >

@@ -22,6 +22,8 @@ export type ExportedAward = {
   readonly number: string | undefined;
   readonly date: LocalDate | undefined;
   readonly state: string;
+  /** Says which parts of its line were amended, and by which decisions. */
+  readonly amendments?: string | undefined;
   readonly papers: readonly PaperLink[];
 };
 
@@ -29,7 +31,7 @@ export type ExportedAward = {
 export const toNameKey = (name: string): string => toSearchWords(name).join(" ");
 
 export const buildAwardRow = (
-  { year, award, name, unit, number, date, state }: ExportedAward,
+  { year, award, name, unit, number, date, state, amendments }: ExportedAward,
   nominationId: string | undefined,
 ): ExportEntry =>
   buildRow("awards", {
@@ -41,16 +43,17 @@ export const buildAwardRow = (
     number,
     date: date === undefined ? null : { day: date },
     state,
+    amendments,
   });
 
 export function buildWorkbookRow(exported: ExportedAward): ExportEntry {
-  const { key, year, award, name, unit, number, date, state, papers } = exported;
+  const { key, year, award, name, unit, number, date, state, papers, amendments } = exported;
   const day = date === undefined ? null : { day: date };
   const cells = [year, award, name, unit.name, unit.registrationNumber, unit.province, number, day, state];
   return {
     kind: "workbook-row",
     key: `${year} ${award} ${toNameKey(name)} ${key}`,
-    cells: [...cells, papers[0]?.path].map((cell) => cell ?? null),
+    cells: [...cells, papers[0]?.path, amendments].map((cell) => cell ?? null),
   };
 }
 

@@ -19,6 +19,7 @@ export const renderDossierPage = (dossier: ExportedDossier, seasonPath: string):
         <strong>{dossier.state}</strong>
         {dossier.papers.length === 0 && dossier.decision && `: ${dossier.decision}`}
       </p>
+      {dossier.amendments && <p>{dossier.amendments.join("\n")}</p>}
       <Files files={dossier.papers} />
       {dossier.versions.toReversed().map((version) => (
         <>

@@ -1,3 +1,4 @@
+import { describeAmendedLine } from "#functions/decisions/amend/amended-line.messages.ts";
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { nominationMessages, formatCurrentEnding } from "#functions/nominations/dossier/nomination.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
@@ -59,6 +60,7 @@ export function describeDossier({ nomination, season, versions, files, events, n
     province: nomination.province,
     ending,
     state: describeState(nomination),
+    amendments: nomination.amendedLine && describeAmendedLine(nomination.amendedLine, "vi"),
     decision: nomination.decisionNumber ?? standing.paper?.number,
     papers: links.map(({ title, path }) => ({ title, file: `../../../${path}` })),
     versions: versions.map((version) => ({

@@ -1,3 +1,5 @@
+import { describeAmendedLine } from "#functions/decisions/amend/amended-line.messages.ts";
+import { findAmendedLine } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { loadSignedCopies } from "#functions/decisions/archive/signed-copies.ts";
 import {
   decisionCaption,
@@ -109,6 +111,7 @@ function describeAwardees(
       number: formatDecisionNumber(decision.number),
       date,
       state: amends ? decisionLabel(decision, "vi") : standing,
+      amendments: describeAmendedLine(findAmendedLine(decision, id), "vi").join(" ") || undefined,
       papers,
     };
   });

@@ -34,6 +34,7 @@ export const exportMessages = defineMessages({
       "Ngày",
       "Hiệu lực",
       "Tệp",
+      "Đính chính, sửa đổi",
     ],
     sources: { declared: "Khai báo, đã xác nhận", imported: "Nhập từ tệp dữ liệu" },
     nomineeKinds: { collective: "Tập thể", individual: "Cá nhân" },
@@ -98,6 +99,7 @@ export const exportMessages = defineMessages({
         number: "Số quyết định",
         date: "Ngày",
         state: "Hiệu lực",
+        amendments: "Đính chính, sửa đổi",
       },
       earlierAwards: {
         year: "Năm",
@@ -152,7 +154,7 @@ export const exportMessages = defineMessages({
     formerName: (name: string) => `before its correction: ${name}`,
     currentName: (name: string) => `now ${name}`,
     workbook: (number: number) => `Workbook of awards (Excel)${number === 1 ? "" : `, part ${number}`}`,
-    workbookColumns: ["Year", "Award", "Awardee", "Unit", "Tax code", "Province", "Decision", "Date", "Status", "File"],
+    workbookColumns: ["Year", "Award", "Awardee", "Unit", "Tax code", "Province", "Decision", "Date", "Status", "File", "Amendments"],
     sources: { declared: "Declared and confirmed", imported: "Imported from a data file" },
     nomineeKinds: { collective: "Collective", individual: "Individual" },
     about: "About this folder",
@@ -221,6 +223,7 @@ export const exportMessages = defineMessages({
         number: "decision number",
         date: "date",
         state: "legal status",
+        amendments: "today’s wording of an amended name, post or unit, with the decision that gave it",
       },
       earlierAwards: {
         year: "year",

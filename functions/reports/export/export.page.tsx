@@ -184,7 +184,7 @@ export function buildNameLine(exported: ExportedAward): ExportEntry {
       <strong>{name}</strong>
       {formerName !== name && ` (${messages.formerName(formerName)})`}
       {[unit.name !== name && unit.name, unit.province].map((text) => text && ` · ${text}`)}
-      {`\n${[`${award} (${year})`, citation, state].filter(Boolean).join(" · ")}`}
+      {`\n${[`${award} (${year})`, citation, state, exported.amendments].filter(Boolean).join(" · ")}`}
       {papers.map((link) => (
         <>
           {" · "}

@@ -1,3 +1,4 @@
+import { describeAmendedLine } from "#functions/decisions/amend/amended-line.messages.ts";
 import { awardeeMessages } from "#functions/decisions/awardees/awardees.messages.ts";
 import { earlierAwardsAction } from "#functions/platform/components/earlier-awards-link.tsx";
 import { SelectField } from "#functions/platform/components/forms/field.tsx";
@@ -123,6 +124,9 @@ function Line(line: RegisterLine) {
     <tr>
       <th scope="row">
         {linkIf(href, labelAwardee(line))} {name !== unitName && <span class="facts">{unitName}</span>}
+        {describeAmendedLine(line.amendedLine, language).map((sentence) => (
+          <span class="facts"> {sentence}</span>
+        ))}
       </th>
       <td>{isAwardCode(award) ? shortAwardName(award)[language] : award}</td>
       <td class="own-line">

@@ -1,3 +1,5 @@
+import { describeAmendedLine } from "#functions/decisions/amend/amended-line.messages.ts";
+import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
@@ -25,6 +27,7 @@ export type RegisterLine = AwardStanding<RowAwardState, string> & {
   readonly unitName: string;
   readonly province: string;
   readonly revokedBy: string | undefined;
+  readonly amendedLine?: AmendedLine | undefined;
   /** Its dossier or entry, if the viewer may open it. */
   readonly href: string | undefined;
   readonly paperHref: string | undefined;
@@ -64,14 +67,15 @@ export function toRegisterLines(
       return { ...line, revokedBy: undefined, href, paperHref: undefined };
     }
 
-    const { revokedBy, dossier, decidedHere } = row;
+    const { revokedBy, amendedLine, dossier, decidedHere } = row;
+    const amended = { ...line, revokedBy, amendedLine };
     // A dossier stays with the province that appraised it, also if its unit moves.
     if (dossier && mayOpen(unitProvince === nationalProvince ? unitProvince : dossier.province)) {
       const paperHref = awardsPath({ decision: dossier.decisionId });
-      return { ...line, revokedBy, href: routes.nomination(dossier.id), paperHref };
+      return { ...amended, href: routes.nomination(dossier.id), paperHref };
     }
 
-    return { ...line, revokedBy, href: undefined, paperHref: decidedHere ? findVerifyPath(standing) : undefined };
+    return { ...amended, href: undefined, paperHref: decidedHere ? findVerifyPath(standing) : undefined };
   });
 }
 
@@ -119,6 +123,7 @@ export function buildRegisterSheet(
         paper?.issuer ?? (paperHref === undefined ? "" : messages.issuer),
         messages.states[state],
         revokedBy,
+        describeAmendedLine(line.amendedLine, language).join(" "),
       ];
     }),
   };

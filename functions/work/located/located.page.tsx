@@ -61,7 +61,8 @@ export function LocatedTable({ caption, dossiers, now, isOfOneUnit = false }: Pr
         {dossiers.map((dossier) => {
           const { nomination, unit } = dossier;
           const nominee = nameNominee(printedNominee(nomination), unit);
-          const place = isOfOneUnit ? [] : [nameWorkplace({ name: nominee.name }, unit), nomination.province];
+          const registered = isOfOneUnit ? [] : [nameWorkplace({ name: nominee.name }, unit), nomination.province];
+          const place = nomination.amendedLine?.place ? [nomination.amendedLine.place.to] : registered;
           const award = shortAwardName(proposedAward(nomination))[language];
           return (
             <tr>

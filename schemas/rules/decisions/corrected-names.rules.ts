@@ -1,3 +1,5 @@
+import type { AmendedLine } from "../../documents/amended-line.ts";
+import { formatShortCitation } from "./decision-citation.rules.ts";
 import type { Decision } from "../../decision.ts";
 import type { Nomination } from "../../nominations/nomination.ts";
 import type { Id } from "../../primitives.ts";
@@ -16,4 +18,17 @@ export function findCorrection(
 ): Nomination["correction"] {
   const name = listCorrectedNames(decision, nominationId).at(-1);
   return name === undefined ? undefined : { name, award: decision.award };
+}
+
+/** The latest wording of each amended part of an awardee's line. Undefined if the line reads as it was signed. */
+export function findAmendedLine(
+  { amendedBy = [] }: Pick<Decision, "amendedBy">,
+  nominationId: Id,
+): AmendedLine | undefined {
+  const parts = amendedBy.flatMap((amendment) =>
+    amendment.changes
+      .filter((change) => change.nominationId === nominationId)
+      .map(({ part, to }) => [part, { to, citation: formatShortCitation(amendment) }] as const),
+  );
+  return parts.length === 0 ? undefined : Object.fromEntries(parts);
 }

@@ -1,5 +1,6 @@
+import { findAmendedLine } from "./corrected-names.rules.ts";
 import type { Awardee, Decision } from "../../decision.ts";
-import type { Nominee } from "../../nominations/nomination.ts";
+import type { Nomination, Nominee } from "../../nominations/nomination.ts";
 import type { DecisionNumber } from "../../primitives.ts";
 import type { PastAward } from "../../registry/registry.ts";
 import { awardStanding, type StandingFields } from "../award-standing.rules.ts";
@@ -15,10 +16,11 @@ export const printedName = ({
   respelled,
 }: Pick<Awardee, "nominee" | "renamed" | "respelled">): string => respelled?.line.name ?? renamed?.name ?? nominee.name;
 
-/** The nominee under the name that the award's papers give today. */
-export const printedNominee = (dossier: StandingFields): Nominee => ({
+/** The nominee under the name and post that the award's papers give today. `namesake` is an identity, and stays. */
+export const printedNominee = (dossier: StandingFields & Pick<Nomination, "amendedLine">): Nominee => ({
   ...dossier.nominee,
   name: awardStanding(dossier).name,
+  ...(dossier.amendedLine?.kind && { position: dossier.amendedLine.kind.to }),
 });
 
 /**
@@ -34,11 +36,8 @@ export function buildPastAward(
   }: Pick<NumberedDecision, "number" | "date" | "award" | "year" | "amendedBy">,
   { nominationId, nominee, renamed, respelled }: Pick<Awardee, "nominationId" | "nominee" | "renamed" | "respelled">,
 ): PastAward {
-  const amendments = amendedBy.filter(({ nominationIds }) => nominationIds.includes(nominationId));
-  const revoked = amendments.find(({ act }) => act === "revoke");
-  const corrected = amendments
-    .flatMap(({ changes }) => changes)
-    .findLast((change) => change.nominationId === nominationId && change.part === "name");
+  const revoked = amendedBy.find(({ act, nominationIds }) => act === "revoke" && nominationIds.includes(nominationId));
+  const amendedLine = findAmendedLine({ amendedBy }, nominationId);
   return {
     organisationId: nominee.organisationId,
     award,
@@ -46,7 +45,8 @@ export function buildPastAward(
     ...(nominee.namesake !== undefined && { namesake: nominee.namesake }),
     year,
     citation: `${formatDecisionNumber(number)}, ${date}`,
-    ...(corrected && { correctedTo: corrected.to }),
+    ...(amendedLine?.name && { correctedTo: amendedLine.name.to }),
+    ...(amendedLine && { amendedLine }),
     ...(revoked && { revokedBy: formatShortCitation(revoked) }),
   };
 }

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { sha256Hex, keys } from "#functions/adapters/dynamodb/keys.ts";
 import { startAmendment, type AmendmentInput } from "#functions/decisions/amend/start-amendment.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
@@ -10,6 +10,11 @@ import { publishDecision } from "#functions/decisions/issue/publish-decision.han
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
+import { copyAmendedLines } from "#functions/adapters/dynamodb/migrations/copy-amended-lines.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { pendingMigrations } from "#schemas/runtime/data-format.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
+import { buildAwardKey } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
@@ -47,7 +52,11 @@ beforeAll(async () => {
     act: "correct",
     nominationIds: [],
     reason: "Đánh máy nhầm tên.",
-    changes: [{ nominationId: anId("n", 2), part: "name", to: "HTX số Hai" }],
+    changes: [
+      { nominationId: anId("n", 2), part: "name", to: "HTX số Hai" },
+      { nominationId: anId("n", 1), part: "kind", to: "Thành viên" },
+      { nominationId: anId("n", 1), part: "place", to: "xã Đắk Hà" },
+    ],
   });
   await issueAmendment({
     id: revoking,
@@ -174,7 +183,7 @@ describe("verification of a decision amended twice", () => {
     const [signed, draft, ...others] = await season.findDifferences("01/2022");
     expect(signed).toMatch(/^what was amended: .*HTX Kẻ Khác.*HTX số Hai/);
     expect(draft).toMatch(/^02\/QĐ-LMHTXVN: SHA-256 of the draft: /);
-    expect(others).toEqual([expect.stringContaining("corrected name and award")]);
+    expect(others).toEqual(["amended line", "corrected name and award", "amended line"].map((what) => expect.stringContaining(what)));
   });
 
   it("still shows the revocation on the public page after it is deleted from every table", async () => {
@@ -205,5 +214,30 @@ describe("verification of a decision amended twice", () => {
       expect.stringMatching(/^01\/QĐ-LMHTXVN: SHA-256 of the PDF: /),
       "01/QĐ-LMHTXVN: the signature does not match the signed bytes",
     ]);
+  });
+});
+
+describe("amended lines that data format 19 did not copy", () => {
+  const withoutLine = ({ amendedLine: _line, ...item }: Record<string, unknown>) => item;
+  const migrate = () =>
+    copyAmendedLines({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart(), warn: expect.unreachable });
+
+  beforeEach(async () => {
+    const { year } = (await season.deps.decisions.find(season.decisionId))!;
+    for (const row of await season.deps.decisions.listAwardRows(year)) await season.tamper("work", buildAwardKey(row), withoutLine);
+    for (const number of [1, 2]) await season.tamper("work", keys.nomination(anId("n", number)), withoutLine);
+  });
+
+  it("are reported on the dossiers and on the rows", async () => {
+    const differences = await season.findDifferences("01/2022");
+    expect(differences.filter((text) => text.includes(": amended line"))).toHaveLength(2);
+    expect(differences.filter((text) => text.startsWith("no signed decision states this row"))).toHaveLength(2);
+  });
+
+  it("pass after the upgrade, also if it runs twice", async () => {
+    expect(pendingMigrations({ format: 19, completed: [] }).map(({ name }) => name)).toContain("copy-amended-lines");
+    await migrate();
+    await migrate();
+    for (const subject of ["01/2022", "02/2022", "03/2022"]) expect(await season.findDifferences(subject)).toEqual([]);
   });
 });

@@ -1,3 +1,4 @@
+import { copyAmendedLines } from "./copy-amended-lines.ts";
 import * as z from "zod";
 import type { DataFormatStore, MigrationOptions } from "#functions/ports/migrations.ts";
 import { FormatMarker, formatMarkerKey, type TableMigrationName } from "#schemas/runtime/data-format.ts";
@@ -65,6 +66,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "list-withdrawn-grants": listWithdrawnGrants,
   "list-key-expiries": listKeyExpiries,
   "recount-open-nominations": countOpenNominations,
+  "copy-amended-lines": copyAmendedLines,
   "separate-thematic-flags": separateThematicFlags,
 };
 

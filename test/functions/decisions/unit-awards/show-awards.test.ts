@@ -85,7 +85,7 @@ const showPage = async (unit: string, language: Language = "vi") => {
 
 describe("the public awards page of a unit", () => {
   it("puts no Vietnamese date into an English sentence", async () => {
-    expect((await showPage("htx-cu", "en")).textContent).toMatch(/as of 01\/02\/2023\..*until 31\/12\/2020\./su);
+    expect((await showPage("htx-cu", "en")).textContent).toMatch(/as of 01\/02\/2023\..*after 31\/12\/2020\./su);
   });
 
   it("lists awards under all of the unit's names, newest first, without those of individuals", async () => {
