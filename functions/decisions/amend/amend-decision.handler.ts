@@ -1,3 +1,4 @@
+import { loadUnitNames } from "./load-unit-names.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
@@ -26,7 +27,7 @@ import { parseDecisionId } from "../draft/decision-id.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
-import { fillAmendForm, listRows, parseAmendForm, withOneAwardee } from "./amend-form.rules.ts";
+import { fillAmendForm, listChangedIds, listRows, parseAmendForm, withOneAwardee } from "./amend-form.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
@@ -66,7 +67,7 @@ export async function amendDecision(deps: AmendDeps, request: AmendRequest): Pro
   const formId = parseDecisionId(form.get("decision"));
   if (formId === undefined) throw new InvalidInput('Form field "decision" is not a valid decision id');
   const view = await loadAmendView(deps, pageContext, target, form, formId);
-  const posted = parsePostedAmendment(view, form);
+  const posted = await parsePostedAmendment(deps, target.decision, view, form);
 
   const action = form.get("action");
   const saved = action === "send" ? await deps.decisions.find(formId) : undefined;
@@ -113,8 +114,10 @@ async function showNewForm(
 }
 
 /** `amendment` is undefined if the form has errors. */
-function parsePostedAmendment(view: AmendView, posted: URLSearchParams) {
-  const { form, values } = parseAmendForm(view, posted);
+async function parsePostedAmendment(deps: AmendDeps, { awardees }: Decision, view: AmendView, posted: URLSearchParams) {
+  const changedIds = listChangedIds(posted);
+  const changed = awardees.filter(({ nominationId }) => changedIds.includes(nominationId));
+  const { form, values } = parseAmendForm(view, posted, await loadUnitNames(deps, changed));
   return { form, amendment: values && { ...values, id: view.formId, original: view.decisionId, act: view.act } };
 }
 

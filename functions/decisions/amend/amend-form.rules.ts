@@ -1,3 +1,4 @@
+import { findOtherUnit, type UnitNames } from "./other-unit.rules.ts";
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type Fields, type FormState, withErrors } from "#functions/platform/forms/form.rules.ts";
@@ -42,6 +43,11 @@ export function listRows(input: URLSearchParams): readonly number[] {
   return all.slice(0, last + (input.get("action") === "more" ? 2 : 1));
 }
 
+/** Lists the awardees whom the change rows of a posted form name. */
+export function listChangedIds(posted: URLSearchParams): string[] {
+  return listRows(posted).flatMap((index) => posted.get(`nominee-${index}`) ?? []);
+}
+
 /** Restricts a posted form to one awardee. An empty additional row stays empty. */
 export function withOneAwardee(posted: URLSearchParams, nominationId: Id): URLSearchParams {
   const input = new URLSearchParams(posted);
@@ -53,8 +59,9 @@ export function withOneAwardee(posted: URLSearchParams, nominationId: Id): URLSe
   return input;
 }
 
-/** Revoked awardees cannot be selected. */
-const activeLines = ({ lines }: AmendFormSpec) => lines.filter(({ revokedBy }) => revokedBy === undefined);
+/** Revoked awardees cannot be selected. The others keep the `row` that the decision prints. */
+const activeLines = ({ lines }: AmendFormSpec) =>
+  lines.map((line, index) => ({ ...line, row: index + 1 })).filter(({ revokedBy }) => revokedBy === undefined);
 
 const joinParts = (...parts: readonly (string | undefined)[]): string =>
   parts.filter((part) => part !== undefined).join(", ");
@@ -114,9 +121,9 @@ function rowsForm(spec: AmendFormSpec) {
     label: messages.nominee,
     error: messages.errors.nominee,
     as: "select",
-    options: activeLines(spec).map(({ nominationId, line: { name, kind, place } }, index) => ({
+    options: activeLines(spec).map(({ nominationId, line: { name, kind, place }, row }) => ({
       value: nominationId,
-      label: `${index + 1}. ${joinParts(name, kind, place)}`,
+      label: `${row}. ${joinParts(name, kind, place)}`,
     })),
   });
   const part = field.choice({
@@ -148,6 +155,7 @@ export function fillAmendForm(spec: AmendFormSpec, posted: URLSearchParams): For
 export function parseAmendForm(
   spec: AmendFormSpec,
   posted: URLSearchParams,
+  unitNames: ReadonlyMap<Id, UnitNames>,
 ): { readonly form: FormState; readonly values?: AmendmentValues } {
   const [rows, main] = [rowsForm(spec).parse(posted), mainForm(spec).parse(posted)];
   const changes = spec.rows.map((index) => ({
@@ -155,7 +163,7 @@ export function parseAmendForm(
     part: AwardeeLinePart.catch("name").parse(rows.values?.[`part-${index}`]),
     to: rows.values?.[`to-${index}`] ?? "",
   }));
-  const rowErrors = withErrors(rows, rows.values && spec.act !== "revoke" ? checkChanges(spec, changes) : {}).errors;
+  const rowErrors = withErrors(rows, rows.values && spec.act !== "revoke" ? checkChanges(spec, changes, unitNames) : {}).errors;
   const form = { ...fillAmendForm(spec, posted), errors: [...rowErrors, ...main.errors] };
   if (!main.values || form.errors.length > 0) return { form };
   const { scope, who = [], reason, basis, askedBy } = main.values;
@@ -167,7 +175,7 @@ export function parseAmendForm(
   };
 }
 
-function checkChanges(spec: AmendFormSpec, changes: readonly Change[]): Record<string, string> {
+function checkChanges(spec: AmendFormSpec, changes: readonly Change[], unitNames: ReadonlyMap<Id, UnitNames>): Record<string, string> {
   const { errors } = amendMessages[spec.language];
   const isEmpty = ({ nominationId, to }: Change) => nominationId === "" && to === "";
   if (changes.every(isEmpty)) return { "nominee-0": errors.nothing };
@@ -181,7 +189,10 @@ function checkChanges(spec: AmendFormSpec, changes: readonly Change[]): Record<s
       if (earlier.some((other) => other.nominationId === nominationId && other.part === part))
         return [[`${spec.only ? "part" : "nominee"}-${index}`, errors.twice]];
       if (to === "") return [[`to-${index}`, errors.to]];
-      return line[part] === to ? [[`to-${index}`, errors.same]] : [];
+      if (line[part] === to) return [[`to-${index}`, errors.same]];
+
+      const otherUnit = findOtherUnit(line, change, unitNames.get(nominationId));
+      return otherUnit === undefined ? [] : [[`to-${index}`, errors.otherUnit(otherUnit)]];
     }),
   );
 }

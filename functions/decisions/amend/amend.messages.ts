@@ -62,6 +62,8 @@ export const amendMessages = defineMessages({
       nominee: "Chọn đối tượng trong danh sách.",
       to: "Cần ghi nội dung mới, không quá 300 ký tự.",
       same: "Nội dung mới giống nội dung đang ghi, nên không có gì để sửa.",
+      otherUnit: (name: string) =>
+        `“${name}” là một đơn vị khác trong danh bạ. Quyết định sửa không chuyển được khen thưởng sang đơn vị khác: nếu đã khen nhầm, hãy thu hồi khen thưởng này và để đơn vị đúng lập hồ sơ.`,
       twice: "Chỗ này đã được sửa ở trên; mỗi chỗ chỉ ghi một lần.",
       scope: "Chọn thu hồi toàn bộ hay một số đối tượng.",
       who: "Chọn ít nhất một đối tượng.",
@@ -131,6 +133,8 @@ export const amendMessages = defineMessages({
       nominee: "Choose a nominee from the list.",
       to: "Enter the new wording, in up to 300 characters.",
       same: "The new wording is the same as the current wording.",
+      otherUnit: (name) =>
+        `“${name}” is another unit in the registry. An amendment cannot move an award: if the wrong unit got it, revoke it and let the right unit submit a dossier.`,
       twice: "This change is already listed above. Enter each change once.",
       scope: "Choose the whole decision or selected awardees.",
       who: "Choose at least one.",

@@ -35,6 +35,13 @@ export function namesUnit(text: string, unitName: string): boolean {
   return normaliseUnitForMatch(text).includes(name) && findNames(text, [name]).length > 0;
 }
 
+/** Lists those of some units' names that a text contains whole, as the text spells them. */
+export function listNamedUnits(text: string, unitNames: readonly string[]): string[] {
+  const normalised = normaliseUnitForMatch(text);
+  const candidates = unitNames.map(normaliseUnitForMatch).filter((name) => normalised.includes(name));
+  return candidates.length === 0 ? [] : findNames(text, candidates).map(({ name }) => name);
+}
+
 export function replaceFormerNames(text: string, unit: NamedUnit | undefined): string {
   const found = unit && findFormerName(text, unit);
   if (!found) return text;
