@@ -1,3 +1,4 @@
+import { amendmentMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { prizeMessages } from "#functions/nominations/prize/prize.messages.ts";
 import { listUnpaidKinds } from "#functions/nominations/prize/prize.rules.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
@@ -50,6 +51,20 @@ function describeDeduction({ dong, paidBy }: PrizeDeduction, language: Language)
   return deducted(amount(dong), source);
 }
 
+const numberedPlaces = "số|tổ|khu|km|lô|ngõ|quốc lộ|tỉnh lộ";
+const namedPlaces =
+  "thôn|ấp|bản|buôn|làng|xóm|khóm|khu phố|tổ dân phố|đường|phố|xã|phường|thị trấn|thị xã|đặc khu|huyện|quận|tỉnh|thành phố";
+/** "Xã hội", "làng nghề", "buôn bán" and "đường bộ" are trades. */
+const tradeEndings = "hội|nghề|bán|bộ|thủy|sắt";
+
+/** A unit's name may hold commas, so only a comma before a number or a kind of place begins its address. */
+const addressStart = new RegExp(
+  `,(?= *(?:(?:(?:${numberedPlaces}) ?)?\\d|(?:${namedPlaces}) (?!(?:${tradeEndings})(?!\\p{L}))|tp[. ]))`,
+  "iu",
+);
+
+type ListedLine = { readonly nominationId: Id; readonly position: number };
+
 /** The line of a person or a team prints the unit and its address as one text, which a correction replaces whole. */
 function splitPlace(
   { nominee, organisationName, renamed, omitsWorkplace }: Awardee,
@@ -59,8 +74,20 @@ function splitPlace(
   const workplace = renamed?.workplace ?? organisationName;
   const startsWithUnit = `${place},`.startsWith(`${workplace},`);
   if (omitsWorkplace && !startsWithUnit) return { unit: workplace, address: place };
-  const unit = startsWithUnit ? workplace : (place.split(",")[0] ?? "");
+  const unit = startsWithUnit ? workplace : (place.split(addressStart)[0] ?? "");
   return { unit, address: place.slice(unit.length + 1).trim() };
+}
+
+/** Cites each correction or change of a listed line, because the list then differs from the decision. */
+function citeAmendments({ amendedBy = [] }: Decision, listed: readonly ListedLine[], language: Language): string[] {
+  return amendedBy.flatMap(({ act, number, date, nominationIds }) => {
+    const rows = listed.filter(({ nominationId }) => nominationIds.includes(nominationId)).map(({ position }) => position);
+    if (rows.length === 0) return [];
+
+    const { amendedBy: by, related } = amendmentMessages[language];
+    const citation = `${by[act]} ${related(formatDecisionNumber(number), formatShortDate(date))}`;
+    return awardeeMessages[language].amendedRows(rows.join(", "), citation);
+  });
 }
 
 /** Lists a decision's awardees, or `only` some, with corrections applied and without revoked awards. */
@@ -98,6 +125,7 @@ export function buildAwardeeSheet(
       `${messages.total}: ${total}`,
       ...(decision.legalTerms?.paysHighestTitleOnly ? [prizeMessages[language].highestTitleOnly] : []),
       ...(inForce.length < listed.length ? [messages.revoked(listed.length - inForce.length)] : []),
+      ...citeAmendments(decision, inForce, language),
     ],
     columns: hasDeduction ? [...messages.columns, messages.remark] : messages.columns,
     rows: inForce.map(({ awardee, line, position }) => {
