@@ -1,3 +1,4 @@
+import { formatNoticeChanges } from "../record/amendment.mails.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import {
@@ -7,7 +8,7 @@ import {
   type NoticeRow,
 } from "#functions/platform/mails/notice.mails.ts";
 import { abridgeList, abridgeNames, maxNamed } from "#functions/platform/messages/long-list.messages.ts";
-import type { Awardee, Amendment, Decision } from "#schemas/decision.ts";
+import type { Awardee, AwardeeLinePart, Amendment, Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -24,17 +25,25 @@ type NoticeFacts = DecisionMailFacts & {
   readonly allianceId: string;
 };
 
-/** An amendment's awardees keep the names of the first decision, but the linked register shows the amended ones. */
-function findCurrentName({ amends, awardees }: Decision, awardee: Awardee): string {
+/** An amendment's awardees keep the wording of the first decision, but the linked register shows the amended one. */
+function findAmendedPart({ amends, awardees }: Decision, awardee: Awardee, part: AwardeeLinePart): string | undefined {
   const isOwn = ({ nominationId }: Pick<Awardee, "nominationId">) => nominationId === awardee.nominationId;
-  const change = amends?.changes.find((one) => isOwn(one) && one.part === "name");
-  return change?.to ?? amends?.lines[awardees.findIndex(isOwn)]?.name ?? printedName(awardee);
+  const change = amends?.changes.find((one) => isOwn(one) && one.part === part);
+  return change?.to ?? amends?.lines[awardees.findIndex(isOwn)]?.[part];
+}
+
+function findCurrentName(decision: Decision, awardee: Awardee): string {
+  return findAmendedPart(decision, awardee, "name") ?? printedName(awardee);
 }
 
 function labelAwardees({ decision, awardees }: NoticeFacts): string[] {
   return awardees.map((awardee) => {
-    const nominee = { ...awardee.nominee, name: findCurrentName(decision, awardee) };
-    return nominee.kind === "individual" ? `${labelNominee(nominee)}, ${awardee.organisationName}` : nominee.name;
+    const name = findCurrentName(decision, awardee);
+    if (awardee.nominee.kind === "collective") return name;
+
+    const position = findAmendedPart(decision, awardee, "kind") ?? awardee.nominee.position;
+    const place = findAmendedPart(decision, awardee, "place") ?? awardee.organisationName;
+    return `${labelNominee({ name, position })}, ${place}`;
   });
 }
 
@@ -51,13 +60,16 @@ const amendmentTopics = {
 
 function buildAmendmentNotice(facts: NoticeFacts, amends: Amendment, publicUrl: string): Mail {
   const { decision, to, number, awardees, allianceId } = facts;
+  const ownIds = new Set(awardees.map(({ nominationId }) => nominationId));
+  const changes = amends.changes.filter(({ nominationId }) => ownIds.has(nominationId));
+  const details = formatNoticeChanges(changes) + formatNoticeReason(amends.reason);
   return buildNoticeMail(to, {
     id: `amended-${decision.id}-${allianceId}`,
     kind: amends.act === "revoke" ? "award-lost" : "notice",
     subject: `${amendmentTopics[amends.act]}: ${formatAwardeeCount(awardees)} trong Quyết định số ${formatDecisionNumber(amends.number)}`,
     ...nameAwardees(facts),
-    summary: `${amendmentTopics[amends.act]}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)}`,
-    body: `${amendmentTopics[amends.act]} của ${abridgeNames(labelAwardees(facts), "vi")}, theo Quyết định số ${number}.${formatNoticeReason(amends.reason)} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
+    summary: `${amendmentTopics[amends.act]}, theo Quyết định số ${number}.${details}`,
+    body: `${amendmentTopics[amends.act]} của ${abridgeNames(labelAwardees(facts), "vi")}, theo Quyết định số ${number}.${details} Nếu đã tải danh sách khen thưởng của địa phương, xin tải lại trước khi dùng.`,
     button: { label: "Xem kết quả và tải danh sách", url: publicUrl + awardsPath({ decision: amends.decisionId }) },
   });
 }

@@ -1,9 +1,11 @@
+import { describeLineChange } from "../amend/amended-line.messages.ts";
+import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import { buildDossierRow, type NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import type { Amendment, Decision } from "#schemas/decision.ts";
+import type { Amendment, AwardeeLineChange, Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.rules.ts";
@@ -43,6 +45,13 @@ export const amendmentMessages = {
   certificate: "Mở hồ sơ và tải bản in mới",
 };
 
+const maxChangeWords = 60;
+
+/** Returns sentences to append to a notice, with their leading space. A revocation has none. */
+export function formatNoticeChanges(changes: readonly AwardeeLineChange[]): string {
+  return abridgeText(changes.map((change) => ` ${describeLineChange(change, "vi")}`).join(""), maxChangeWords);
+}
+
 /** Builds the email that notifies an officer that an award was corrected, changed or revoked. */
 export function awardAmendedMail(
   { nomination, to, publicUrl }: NominationMailContext,
@@ -50,6 +59,7 @@ export function awardAmendedMail(
   amends: Amendment,
 ): Mail {
   const { act, reason } = amends;
+  const changes = amends.changes.filter(({ nominationId }) => nominationId === nomination.id);
   const subject = amendmentMessages.subjects[act](printedNominee(nomination).name);
   const closing: MailBlock[] =
     act === "revoke"
@@ -81,9 +91,7 @@ export function awardAmendedMail(
           { label: amendmentMessages.award, value: getAward(nomination.award).name.vi },
           { label: amendmentMessages.old, value: formatShortCitation(amends) },
           { label: amendmentMessages.number, value: formatDecisionNumber(number) },
-          ...amends.changes
-            .filter(({ nominationId }) => nominationId === nomination.id)
-            .map(({ from, to }) => ({ label: amendmentMessages.act, value: `Sửa “${from}” thành “${to}”` })),
+          ...changes.map((change) => ({ label: amendmentMessages.act, value: describeLineChange(change, "vi") })),
           { label: amendmentMessages.reason, value: reason },
         ],
       },
@@ -91,7 +99,7 @@ export function awardAmendedMail(
     ],
   });
   const news = amendmentMessages.summaries[act](formatDecisionNumber(number));
-  return holdForDigest(mail, buildDossierRow(nomination, news + formatNoticeReason(reason)));
+  return holdForDigest(mail, buildDossierRow(nomination, news + formatNoticeChanges(changes) + formatNoticeReason(reason)));
 }
 
 export const nameCorrectedMail = (
