@@ -10,9 +10,9 @@ export const ProducedDocument = z.discriminatedUnion("kind", [
   NumberInYear.extend({ kind: z.literal("decision") }),
   NumberInYear.extend({
     kind: z.literal("certificates"),
-    /** The printed award and names, which the decision's public page also shows. */
+    /** The printed award, names, posts and units, which the decision's public page also shows. */
     award: z.string(),
-    holders: z.array(z.object({ name: z.string(), rollNumber: z.string() })).min(1),
+    holders: z.array(z.object({ name: z.string(), about: z.string().optional(), rollNumber: z.string() })).min(1),
   }),
   z.object({
     kind: z.enum(["draft", "minutes", "report", "submission", "notice", "letter", "word", "sheet"]),

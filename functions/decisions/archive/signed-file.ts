@@ -3,14 +3,14 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { type AmendmentSummary, type Decision, IssuedDocument } from "#schemas/decision.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
-import type { DecisionNumber } from "#schemas/primitives.ts";
+import type { DecisionNumber, Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf, toNumberKey } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { type ArchiveDeps, loadLegacyFiles, readSignedFile, type SignedFile } from "./archived-decisions.ts";
-import { compareOldestFirst } from "./legal-status.rules.ts";
+import { compareOldestFirst, selectLaterAmendments } from "./legal-status.rules.ts";
 import { findSignedMismatches, amendmentFromSignedDocument, type SignedDocument } from "./signed-record.rules.ts";
 
 /** Dependencies for reading an archived decision file and verifying its signature. */
@@ -48,12 +48,28 @@ export async function loadVerifiedDecision(
   const paper = await attachSignedRecord(deps, file, decision);
   if (!paper) return unread;
 
-  const amendedBy = await loadSignedAmendments(deps, paper, files, decision);
+  const amendedBy = await loadSignedAmendments(deps, paper.record.decisionId, files, decision);
   const isDataFormat1 = !file.paper.record;
   if (isDataFormat1 && (await hasUnlistedLegacyAmendment(deps, paper, amendedBy))) return unread;
 
   const contradictions = decision ? listContradictions(decision, file, paper, amendedBy) : [];
   return { file, paper, amendedBy, contradictions };
+}
+
+/** Lists what later amendments did to an amendment's awardees. Their copies are in the original's folder. */
+export async function loadLaterAmendments(
+  deps: SignedFileDeps & Pick<Deps, "decisions">,
+  paper: SignedDocument,
+): Promise<AmendmentSummary[]> {
+  const { amends } = paper.record;
+  const own = amendmentFromSignedDocument(paper);
+  if (!amends || !own) return [];
+
+  const [files, original] = await Promise.all([
+    readFolder(deps, { number: amends.number, year: yearOf(amends.date) }),
+    deps.decisions.find(amends.decisionId),
+  ]);
+  return selectLaterAmendments(own, await loadSignedAmendments(deps, amends.decisionId, files, original));
 }
 
 /** Reads the signed files that bear a number. Its folder also holds their amendments. */
@@ -88,17 +104,17 @@ async function findNumberedFile(
 /** Lists the amendments of a decision that a signed file proves, oldest first. */
 async function loadSignedAmendments(
   deps: SignedFileDeps & Pick<Deps, "decisions">,
-  paper: SignedDocument,
+  decisionId: Id,
   folderFiles: readonly SignedFile[],
   decision: Decision | undefined,
 ): Promise<AmendmentSummary[]> {
   const documents = folderFiles.flatMap(({ paper: { record, ...content } }) =>
-    record?.amends?.decisionId === paper.record.decisionId ? { ...content, record } : [],
+    record?.amends?.decisionId === decisionId ? { ...content, record } : [],
   );
   const notInFolder = (decision?.amendedBy ?? []).filter(
     ({ by }) => !documents.some(({ record }) => record.decisionId === by),
   );
-  const legacy = await mapInBatches(notInFolder, (amendment) => loadLegacyAmendment(deps, paper, amendment));
+  const legacy = await mapInBatches(notInFolder, (amendment) => loadLegacyAmendment(deps, decisionId, amendment));
 
   const inFolder = documents.flatMap((document) => amendmentFromSignedDocument(document) ?? []);
   return [...inFolder, ...legacy.flat()].sort(compareOldestFirst);
@@ -138,13 +154,13 @@ async function hasUnlistedLegacyAmendment(
 /** Reads an amendment from its own file. Data format 1 stored no copy in the amended decision's folder. */
 async function loadLegacyAmendment(
   deps: SignedFileDeps & Pick<Deps, "decisions">,
-  { record }: SignedDocument,
+  decisionId: Id,
   { by }: AmendmentSummary,
 ): Promise<AmendmentSummary[]> {
   const amending = await deps.decisions.find(by);
   const file = amending?.file && (await readSignedFile(deps, amending.file));
   const paper = file && (await attachSignedRecord(deps, file, amending));
-  const mark = paper?.record.amends?.decisionId === record.decisionId && amendmentFromSignedDocument(paper);
+  const mark = paper?.record.amends?.decisionId === decisionId && amendmentFromSignedDocument(paper);
   return mark ? [mark] : [];
 }
 

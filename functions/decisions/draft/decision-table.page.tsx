@@ -141,8 +141,9 @@ function State({ decision, now }: CellProps & { readonly now: string }) {
   const { state, cancelled } = decision;
   if (isUnsigned(decision) && signatureDue(decision) < now)
     return <StateTag shape="alert" text={`${states[state]}, ${late}`} />;
+  // Only its own page reads the decisions that followed an amendment.
   const note =
-    state === "published"
+    state === "published" && !decision.amends
       ? decisionDetailMessages[language].standings[decisionLegalStatus(decision)]
       : cancelled && formatCancellationReason(cancelled, language);
   return (

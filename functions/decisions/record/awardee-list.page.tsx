@@ -1,3 +1,4 @@
+import type { RelatedDecision } from "../verify/published-facts.rules.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { RowMenu } from "#functions/platform/components/actions.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
@@ -13,14 +14,17 @@ import { rewordMessages } from "../amend/reword-line.messages.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 
+export type FollowingAmendment = RelatedDecision & { readonly id: string };
+
 type Props = {
   readonly decision: Decision;
   readonly lines: readonly CurrentAwardeeLine[];
   readonly allianceIds: readonly string[];
+  readonly followedBy?: readonly FollowingAmendment[] | undefined;
 };
 
 /** A decision's awardees as it prints them. Each row of a draft has a menu to correct its wording. */
-export function AwardeeList({ decision, lines, allianceIds }: Props) {
+export function AwardeeList({ decision, lines, allianceIds, followedBy }: Props) {
   const { language } = usePageContext();
   const { awardees } = decision;
   const rows = lines.map((line, index) => ({ ...line, number: index + 1, province: awardees[index]?.province ?? "" }));
@@ -34,7 +38,7 @@ export function AwardeeList({ decision, lines, allianceIds }: Props) {
         render={(part) => (
           <NameList>
             {part.map((row) => (
-              <AwardeeRow {...row} decision={decision} allianceIds={allianceIds} />
+              <AwardeeRow {...row} decision={decision} allianceIds={allianceIds} followedBy={followedBy} />
             ))}
           </NameList>
         )}
@@ -45,11 +49,12 @@ export function AwardeeList({ decision, lines, allianceIds }: Props) {
 
 type RowProps = CurrentAwardeeLine & Omit<Props, "lines"> & { readonly number: number };
 
-function AwardeeRow({ decision, allianceIds, nominationId, line, revokedBy, number }: RowProps) {
+function AwardeeRow({ decision, allianceIds, followedBy, nominationId, line, revokedBy, number }: RowProps) {
   const { language } = usePageContext();
   const messages = decisionDetailMessages[language];
   const post = upperFirst([line.kind, line.place].filter((part) => part !== undefined).join(", "));
   const revocation = decision.amendedBy?.find(({ by }) => by === revokedBy);
+  const revokedIn = revocation ? formatDecisionNumber(revocation.number) : followedBy?.find(({ id }) => id === revokedBy)?.number;
   const editPath = (act: "merit" | "name" | "post") =>
     `${routes.decisionAmendment(decision.id, act)}?nomination=${nominationId}`;
 
@@ -63,7 +68,7 @@ function AwardeeRow({ decision, allianceIds, nominationId, line, revokedBy, numb
       href={routes.nomination(nominationId)}
       facts={[post, !decision.amends && line.merit]}
     >
-      {revocation && <StateTag shape="cross" text={messages.revokedIn(formatDecisionNumber(revocation.number))} />}
+      {revokedIn !== undefined && <StateTag shape="cross" text={messages.revokedIn(revokedIn)} />}
       {decision.state === "waiting" && !decision.amends && (
         <RowMenu
           label={messages.edit}

@@ -29,8 +29,8 @@ import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import type { SignerReminderRefusal } from "../sign/signature-work.rules.ts";
 import { formatSigner } from "../sign/signer.rules.ts";
-import { IssuedBy } from "../verify/verdict.page.tsx";
-import { AwardeeList } from "./awardee-list.page.tsx";
+import { FollowedNotice, IssuedBy } from "../verify/verdict.page.tsx";
+import { AwardeeList, type FollowingAmendment } from "./awardee-list.page.tsx";
 import { AmendingActions, DraftActions, listIssuedActions } from "./decision-actions.page.tsx";
 import { DecisionFacts } from "./decision-facts.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
@@ -63,6 +63,8 @@ type DecisionView = {
   readonly subject: string;
   readonly season: string;
   readonly lines: readonly CurrentAwardeeLine[];
+  /** Of an issued amendment: the later ones that concern its awardees. */
+  readonly followedBy: readonly FollowingAmendment[];
   /** The provincial alliances among the awardees' units. */
   readonly allianceIds: readonly string[];
   /** Name of the signer; undefined if no seat holder is eligible. */
@@ -184,7 +186,7 @@ function IssuedDecision(view: DecisionView) {
     <div class={paper && "beside verified"}>
       <div class="card verdict">
         <div class="band">
-          <Standing decision={decision} />
+          <Standing {...view} />
         </div>
         <div class="gist glance">
           <h2 lang="vi">{subject}</h2>
@@ -197,7 +199,7 @@ function IssuedDecision(view: DecisionView) {
         </div>
       )}
       <div>
-        <AwardeeList decision={decision} lines={lines} allianceIds={allianceIds} />
+        <AwardeeList decision={decision} lines={lines} allianceIds={allianceIds} followedBy={view.followedBy} />
         <DecisionHistory decision={decision} replacement={replacement} />
         <AmendingActions decision={decision} />
       </div>
@@ -212,9 +214,20 @@ const standingKinds = {
   revoked: "problem",
 } as const;
 
-function Standing({ decision }: Pick<DecisionView, "decision">) {
+function Standing({ decision, followedBy, lines }: DecisionView) {
   const { language } = usePageContext();
   const { state, date, approval, signedCopy } = decision;
+  const issuedBy = approval && date !== undefined && (
+    <IssuedBy facts={{ date, signer: formatSigner(approval), ...(signedCopy && { signedExternally: signedCopy.kind }) }} />
+  );
+  if (followedBy.length > 0) {
+    return (
+      <FollowedNotice followedBy={followedBy} lines={lines}>
+        {issuedBy}
+      </FollowedNotice>
+    );
+  }
+
   const status = decisionLegalStatus(decision);
   const title =
     state === "published"
@@ -222,11 +235,7 @@ function Standing({ decision }: Pick<DecisionView, "decision">) {
       : decisionListMessages[language].states[state];
   return (
     <Notice kind={standingKinds[status]} title={title}>
-      {approval && date !== undefined && (
-        <IssuedBy
-          facts={{ date, signer: formatSigner(approval), ...(signedCopy && { signedExternally: signedCopy.kind }) }}
-        />
-      )}
+      {issuedBy}
     </Notice>
   );
 }

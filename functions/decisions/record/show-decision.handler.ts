@@ -1,3 +1,4 @@
+import { loadLaterActs } from "./load-later-acts.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { findDecisionStep } from "#functions/nominations/turn/decision-step.rules.ts";
 import { describeBlockedDecision } from "#functions/nominations/turn/interruption.rules.ts";
@@ -63,14 +64,16 @@ export async function showDecision(
   const current = decision.state === "waiting" ? (await loadCurrentList(deps, decision)).decision : decision;
   const currentIds = new Set(current.awardees.map(({ nominationId }) => nominationId));
   const isBlocked = await hasBlockedAwardee(deps, decision);
+  const { followedBy = [], lines: currentLines = lines } = (await loadLaterActs(deps, decision)) ?? {};
 
   return htmlReply(pageContext, DecisionPage, {
     decision: current,
-    paper: await composePaper(deps, current, eligible[0], pageContext.mock),
+    paper: followedBy.length > 0 ? undefined : await composePaper(deps, current, eligible[0], pageContext.mock),
+    followedBy,
     step: isBlocked ? describeBlockedDecision(decision) : findDecisionStep(decision, deps.clock.now()),
     subject: decisionSubject(decision, season.kind),
     season: season.name,
-    lines: lines.filter(({ nominationId }) => currentIds.has(nominationId)),
+    lines: currentLines.filter(({ nominationId }) => currentIds.has(nominationId)),
     allianceIds: units.filter(({ kind }) => kind === "provincial-alliance").map(({ id }) => id),
     ...unconfirmedLaw,
     salary: await loadPrizeSalary(deps, current),

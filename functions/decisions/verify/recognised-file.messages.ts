@@ -25,7 +25,7 @@ export const recognisedFileMessages = defineMessages({
     count: (count: number, number: string) => `Tệp gồm ${count} bản, theo Quyết định số ${number}.`,
     statuses: {
       current: "Hình thức khen thưởng và tên ghi trong dữ liệu của tệp khớp với quyết định đã ký.",
-      corrected: "Có tên đã được đính chính hoặc sửa đổi sau khi lập tệp này.",
+      corrected: "Có tên, chức vụ hoặc đơn vị đã được đính chính hoặc sửa đổi. Xin đối chiếu tệp với quyết định.",
       revoked: "Có khen thưởng trong tệp này đã bị thu hồi.",
       unlisted: "Có tên hoặc hình thức khen thưởng trong tệp không khớp với quyết định đã ký.",
       unconfirmed: "Hệ thống chưa đối chiếu được tệp với quyết định này.",
@@ -55,7 +55,7 @@ export const recognisedFileMessages = defineMessages({
     count: (count, number) => `Certificates in the file: ${count}, under decision ${number}.`,
     statuses: {
       current: "The award and the names in the file's data match the signed decision.",
-      corrected: "A name was corrected or changed after this file was made.",
+      corrected: "A name, position or unit was corrected or changed. Compare the file with the decision.",
       revoked: "An award in this file has been revoked.",
       unlisted: "A name or the award in this file does not match the signed decision.",
       unconfirmed: "The system cannot compare the file with that decision.",

@@ -1,3 +1,4 @@
+import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import { certificateHeadline, isPrintedName } from "#functions/nominations/letters/certificate.rules.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { NumberInYear, ProducedDocument } from "#schemas/documents/produced-document.ts";
@@ -17,7 +18,7 @@ export type VisitorFileIdentity = {
   readonly certificates?: { readonly count: number; readonly status: CertificateStatus };
 };
 
-/** Compares the award and names on certificates with the signed decision and its amendments. */
+/** Compares the award, names, posts and units on certificates with the signed decision and its amendments. */
 export function judgeCertificates(
   { award, holders }: Extract<ProducedDocument, { kind: "certificates" }>,
   paper: SignedDocument | undefined,
@@ -28,17 +29,23 @@ export function judgeCertificates(
   if (certificateHeadline(paper.record.award).award !== award) return { count, status: "unlisted" };
   const awards = listSignedAwards(paper, amendedBy, undefined);
   const changes = amendedBy.flatMap((amendment) => amendment.changes);
-  const statuses = holders.map(({ name, rollNumber }): CertificateStatus => {
+  const statuses = holders.map(({ name, about = "", rollNumber }): CertificateStatus => {
     // A roll number such as `05.02/2023` holds the position in the decision's list.
     const line = awards[Number(/\.(\d+)\//u.exec(rollNumber)?.[1]) - 1];
     if (!line) return "unlisted";
-    const { nominee, correctedTo = nominee, revokedBy } = line.row;
+    const { nominee, correctedTo = nominee, amendedLine = {}, revokedBy } = line.row;
     const renames = changes.filter((c) => c.nominationId === line.nominationId && c.part === "name");
     const signedNames = [nominee, ...renames.map(({ to }) => to)];
     if (!signedNames.some((signed) => isPrintedName(name, signed))) return "unlisted";
     if (revokedBy !== undefined) return "revoked";
-    return isPrintedName(name, correctedTo) ? "current" : "corrected";
+    return isPrintedName(name, correctedTo) && printsAmendedParts(about, amendedLine) ? "current" : "corrected";
   });
   const status = certificateStatuses.find((candidate) => statuses.includes(candidate));
   return { count, status: status ?? "unlisted" };
+}
+
+/** `about` is the post and then the place. A file that was recorded before data format 20 has none on record. */
+function printsAmendedParts(about: string, { kind, place }: AmendedLine): boolean {
+  const hasPost = !kind || `${about},`.startsWith(`${kind.to},`);
+  return hasPost && (!place || `, ${about}`.endsWith(`, ${place.to}`));
 }

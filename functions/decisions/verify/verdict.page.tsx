@@ -1,8 +1,9 @@
+import type { Child } from "hono/jsx";
 import { amendmentMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
+import type { DecisionVerification, PublishedFacts, RelatedDecision } from "./published-facts.rules.ts";
 import { verifyMessages } from "./verify.messages.ts";
 
 type Props = Pick<DecisionVerification, "facts" | "proof">;
@@ -12,7 +13,7 @@ type FactsProps = { readonly facts: PublishedFacts };
 export function Verdict({ facts, proof }: Props) {
   const messages = verifyMessages[usePageContext().language];
   if (proof !== "confirmed" || !facts) return <UnconfirmedVerdict facts={facts} proof={proof} />;
-  if (facts.amendedBy.length > 0) return <AmendmentsNotice facts={facts} />;
+  if (hasLaterActs(facts)) return <LaterActsNotice facts={facts} />;
 
   const hasWarning = facts.findings?.some(({ warning }) => warning);
   return (
@@ -28,10 +29,46 @@ function UnconfirmedVerdict({ facts, proof }: Props) {
     <>
       <Notice kind={proof === "awaited" ? "info" : "problem"} title={title}>
         <p>{next}</p>
-        {facts?.amendedBy.length === 0 && <IssuedBy facts={facts} />}
+        {facts && !hasLaterActs(facts) && <IssuedBy facts={facts} />}
       </Notice>
-      {facts && facts.amendedBy.length > 0 && <AmendmentsNotice facts={facts} />}
+      {facts && hasLaterActs(facts) && <LaterActsNotice facts={facts} />}
     </>
+  );
+}
+
+const hasLaterActs = ({ amendedBy, followedBy }: PublishedFacts): boolean =>
+  amendedBy.length > 0 || followedBy.length > 0;
+
+function LaterActsNotice({ facts }: FactsProps) {
+  if (facts.followedBy.length === 0) return <AmendmentsNotice facts={facts} />;
+  return (
+    <FollowedNotice followedBy={facts.followedBy} lines={facts.awardees}>
+      <IssuedBy facts={facts} />
+    </FollowedNotice>
+  );
+}
+
+type FollowedProps = {
+  readonly followedBy: readonly RelatedDecision[];
+  readonly lines: readonly { readonly revokedBy?: string | undefined }[];
+  readonly children: Child;
+};
+
+/** Says that an amendment is not the last word on its awardees, and links the decisions that came after it. */
+export function FollowedNotice({ followedBy, lines, children }: FollowedProps) {
+  const { language } = usePageContext();
+  const { followedTitles, followedBy: labels } = verifyMessages[language];
+  const revoked = lines.filter(({ revokedBy }) => revokedBy !== undefined).length;
+  const revokedTitle = revoked === lines.length ? followedTitles.revoked : followedTitles.partlyRevoked;
+  return (
+    <Notice kind={revoked === 0 ? "warning" : "problem"} title={revoked === 0 ? followedTitles.amended : revokedTitle}>
+      {children}
+      {followedBy.map(({ act, number, date, path }) => (
+        <p>
+          {labels[act]} <a href={path}>{amendmentMessages[language].related(number, formatShortDate(date))}</a>.
+        </p>
+      ))}
+    </Notice>
   );
 }
 

@@ -5,7 +5,7 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import { resolveAwardeeUnits } from "../archive/awardee-units.ts";
 import { listSignedLines } from "../archive/signed-awards.rules.ts";
 import { loadSignedCopies } from "../archive/signed-copies.ts";
-import { type SignedFileDeps, loadVerifiedDecision } from "../archive/signed-file.ts";
+import { type SignedFileDeps, loadLaterAmendments, loadVerifiedDecision } from "../archive/signed-file.ts";
 import { type FileComparison, compareFileDigests, type FileDigests } from "./file-comparison.rules.ts";
 import { listLineChanges, type DecisionVerification, buildPublishedFacts } from "./published-facts.rules.ts";
 import type { VisitorFileIdentity } from "./recognised-file.rules.ts";
@@ -27,10 +27,12 @@ export async function loadDecisionVerification(
 
   const { file, paper, amendedBy, contradictions } = verified;
   const lines = paper ? listSignedLines(paper, amendedBy, decision) : [];
-  const [{ units, isContradicted }, copies] = await Promise.all([
+  const [{ units, isContradicted }, copies, followedBy] = await Promise.all([
     resolveAwardeeUnits(deps, lines),
     loadSignedCopies(deps, file.paper.record),
+    paper ? loadLaterAmendments(deps, paper) : [],
   ]);
+  const later = { amendedBy, followedBy };
 
   const proofOfPaper = isContradicted || contradictions.length > 0 ? "contradicted" : "confirmed";
   return {
@@ -43,11 +45,11 @@ export async function loadDecisionVerification(
     isSample: file.paper.mode === "mock",
     proof: paper ? proofOfPaper : "unread",
     ...(!decision && { recordMissing: true }),
-    facts: paper && buildPublishedFacts(paper, amendedBy, decision?.state, copies),
+    facts: paper && buildPublishedFacts(paper, later, decision?.state, copies),
     paper,
     honoured: (paper?.record.awardees ?? []).map(({ nominee: kind }) => ({ nominee: { kind } })),
     units,
-    changes: paper ? listLineChanges(paper, amendedBy) : [],
+    changes: paper ? listLineChanges(paper, later) : [],
   };
 }
 

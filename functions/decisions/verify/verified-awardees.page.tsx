@@ -1,7 +1,7 @@
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import type { AwardeeLineChange, AwardeeLinePart } from "#schemas/decision.ts";
+import type { AwardeeLineChange } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { DecisionVerification, PublishedFacts } from "./published-facts.rules.ts";
 import { verifyMessages } from "./verify.messages.ts";
@@ -34,7 +34,7 @@ export function VerifiedAwardees({ facts, honoured, units, changes = [] }: Props
       <p class="facts" id="awardee-count">
         {standing.length === 0 ? messages.noneStands : describeCount(formatAwardeeCount(standing, language))}
       </p>
-      {facts.amendedBy.some(({ act }) => act !== "revoke") && <p class="facts">{messages.asNow}</p>}
+      {[...facts.amendedBy, ...facts.followedBy].some(({ act }) => act !== "revoke") && <p class="facts">{messages.asNow}</p>}
       <FoldedList
         items={rows}
         isException={(row) => row.line.revokedBy !== undefined || row.changes.length > 0}
@@ -54,7 +54,7 @@ export function VerifiedAwardees({ facts, honoured, units, changes = [] }: Props
 
 function AwardeeRow(row: Row) {
   const messages = verifyMessages[usePageContext().language];
-  const { merit } = row.line;
+  const { kind, place, merit } = row.line;
   return (
     <tr>
       <th scope="row">
@@ -62,7 +62,7 @@ function AwardeeRow(row: Row) {
         <FormerTexts changes={row.changes.filter(({ part }) => part === "name")} />
       </th>
       <td class="facts">
-        {[currentText(row, "kind"), currentText(row, "place")].filter(Boolean).join(", ")}
+        {[kind, place].filter(Boolean).join(", ")}
         <FormerTexts changes={row.changes.filter(({ part }) => part !== "name")} />
         {merit !== undefined && <div>{`${messages.merit}: ${merit}`}</div>}
       </td>
@@ -81,7 +81,7 @@ function AwardeeName(row: Row) {
     );
   }
 
-  const label = `${number}. ${currentText(row, "name")}`;
+  const label = `${number}. ${line.name}`;
   return unitId === undefined ? <>{label}</> : <a href={routes.unitAwards(unitId)}>{label}</a>;
 }
 
@@ -91,6 +91,3 @@ function FormerTexts({ changes }: Pick<Row, "changes">) {
   const texts = changes.map(({ from }) => from).filter((text) => text !== "");
   return texts.length === 0 ? null : <div class="facts"> {formerly(texts.join("; "))}</div>;
 }
-
-const currentText = ({ line, changes }: Row, part: AwardeeLinePart): string =>
-  changes.findLast((change) => change.part === part)?.to ?? line[part] ?? "";

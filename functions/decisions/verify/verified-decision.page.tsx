@@ -64,7 +64,7 @@ export function VerifiedDecisionPage(props: Props) {
 
 const hasFaithfulMiniature = ({ proof, facts }: Props): boolean =>
   proof === "confirmed" &&
-  facts !== undefined &&
+  facts?.followedBy.length === 0 &&
   isMiniatureFaithful(facts.standing, facts.signedExternally !== undefined);
 
 function DecisionCard(props: Props) {

@@ -71,6 +71,16 @@ export const verifyMessages = defineMessages({
       "partly-revoked": "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi một phần",
       revoked: "Quyết định này do Liên minh HTX Việt Nam ban hành nhưng đã bị thu hồi",
     },
+    followedTitles: {
+      amended: "Quyết định này đã được ban hành, nhưng sau đó khen thưởng được sửa tiếp",
+      partlyRevoked: "Quyết định này đã được ban hành, nhưng sau đó một số khen thưởng bị thu hồi",
+      revoked: "Quyết định này đã được ban hành, nhưng sau đó khen thưởng bị thu hồi",
+    },
+    followedBy: {
+      correct: "Đính chính tiếp tại",
+      change: "Sửa đổi, bổ sung tiếp tại",
+      revoke: "Thu hồi khen thưởng tại",
+    },
     amends: {
       correct: "Quyết định này đính chính",
       change: "Quyết định này sửa đổi, bổ sung",
@@ -167,6 +177,12 @@ export const verifyMessages = defineMessages({
       "partly-revoked": "This decision was issued, and later revoked in part",
       revoked: "This decision was issued, and later revoked",
     },
+    followedTitles: {
+      amended: "This decision was issued, and the award was later amended again",
+      partlyRevoked: "This decision was issued, and some of its awards were later revoked",
+      revoked: "This decision was issued, and the award was later revoked",
+    },
+    followedBy: { correct: "Corrected again by", change: "Changed again by", revoke: "Revoked by" },
     amends: {
       correct: "This decision corrects",
       change: "This decision changes",
