@@ -81,7 +81,9 @@ const Awardees = ({ awards }: Pick<Props, "awards">) => (
     {awards.map((award) => (
       <li>
         <a href={routes.nomination(award.id)}>{printedNominee(award).name}</a>{" "}
-        <span class="facts">{[printedNominee(award).position, award.amendedLine?.place?.to].filter(Boolean).join(", ")}</span>
+        <span class="facts">
+          {[printedNominee(award).position, award.amendedLine?.place?.to].filter(Boolean).join(", ")}
+        </span>
       </li>
     ))}
   </ul>

@@ -1,4 +1,3 @@
-import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { PledgeSummary } from "#functions/campaigns/pledge-summary.page.tsx";
 import { pledgeMessages } from "#functions/campaigns/pledge.messages.ts";
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
@@ -14,6 +13,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { proseFields } from "#schemas/nominations/dossier-texts.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import type { NominationView } from "./status.rules.ts";
 import { traceMessages } from "./trace/trace.messages.ts";
 

@@ -1,6 +1,6 @@
-import { AmendedLine } from "../documents/amended-line.ts";
 import * as z from "zod";
 import { AwardCodeSchema, SlotSchema, StageNameSchema, NomineeKindSchema } from "../catalogue-codes.ts";
+import { AmendedLine } from "../documents/amended-line.ts";
 import { Digest, Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { Seat, Account } from "../registry/registry.ts";
 import { GrantorAnswer, NumberAndDate, SubmissionReference } from "../submissions/submission-reference.ts";

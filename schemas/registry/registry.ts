@@ -1,6 +1,6 @@
-import { AmendedLine } from "../documents/amended-line.ts";
 import * as z from "zod";
 import { signingCapacities, type SigningCapacity } from "../catalogue/documents/signing-capacities.ts";
+import { AmendedLine } from "../documents/amended-line.ts";
 import { Id, Instant, LocalDate, Slug, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { JoinRecord } from "./joining.ts";
 

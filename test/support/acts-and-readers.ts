@@ -17,6 +17,8 @@ export type Reader<World> = {
   readonly name: string;
   /** The facts that this reader prints. It must print each as it stands, or cite the act that changed it. */
   readonly states: readonly string[];
+  /** The facts that it prints only once a later act has changed them. */
+  readonly statesIfChanged?: readonly string[];
   /** What it does with an award that has ended. A list to pay, post or print from omits it. */
   readonly ended: "cites" | "omits";
   /** The name of the act that brings this reader into being. By default, the first. */
@@ -79,10 +81,12 @@ function isReadAfter<World>(
   return first <= index && index <= last;
 }
 
-type Expectation = Pick<Reader<unknown>, "ended" | "states">;
+type Expectation = Pick<Reader<unknown>, "ended" | "states" | "statesIfChanged">;
 
 /** Lists what is wrong with a reader's text after these acts. */
-export function findOutdated(text: string, { states, ended }: Expectation, outcomes: readonly Outcome[]): string[] {
+function findOutdated(text: string, reader: Expectation, outcomes: readonly Outcome[]): string[] {
+  const { ended, statesIfChanged = [] } = reader;
+  const states = [...reader.states, ...statesIfChanged.filter((fact) => listVersions(fact, outcomes).length > 1)];
   const ending = outcomes.find(({ ends }) => ends);
   if (!ending) return states.flatMap((fact) => checkFact(text, fact, outcomes));
   if (ended === "cites")

@@ -1,4 +1,3 @@
-import { loadUnitNames } from "./load-unit-names.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
@@ -31,6 +30,7 @@ import { fillAmendForm, listChangedIds, listRows, parseAmendForm, withOneAwardee
 import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
+import { loadUnitNames } from "./load-unit-names.ts";
 import { respellAwardees } from "./respell-awardees.ts";
 import { rewordLine } from "./reword-line.ts";
 import { type AmendmentInput, buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";

@@ -1,4 +1,3 @@
-import { findOtherUnit, type UnitNames } from "./other-unit.rules.ts";
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type Fields, type FormState, withErrors } from "#functions/platform/forms/form.rules.ts";
@@ -7,6 +6,7 @@ import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import { type Id, type Language, Line } from "#schemas/primitives.ts";
 import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
+import { findOtherUnit, type UnitNames } from "./other-unit.rules.ts";
 
 /** What the amendment form depends on. */
 export type AmendFormSpec = {
@@ -163,7 +163,10 @@ export function parseAmendForm(
     part: AwardeeLinePart.catch("name").parse(rows.values?.[`part-${index}`]),
     to: rows.values?.[`to-${index}`] ?? "",
   }));
-  const rowErrors = withErrors(rows, rows.values && spec.act !== "revoke" ? checkChanges(spec, changes, unitNames) : {}).errors;
+  const rowErrors = withErrors(
+    rows,
+    rows.values && spec.act !== "revoke" ? checkChanges(spec, changes, unitNames) : {},
+  ).errors;
   const form = { ...fillAmendForm(spec, posted), errors: [...rowErrors, ...main.errors] };
   if (!main.values || form.errors.length > 0) return { form };
   const { scope, who = [], reason, basis, askedBy } = main.values;
@@ -175,7 +178,11 @@ export function parseAmendForm(
   };
 }
 
-function checkChanges(spec: AmendFormSpec, changes: readonly Change[], unitNames: ReadonlyMap<Id, UnitNames>): Record<string, string> {
+function checkChanges(
+  spec: AmendFormSpec,
+  changes: readonly Change[],
+  unitNames: ReadonlyMap<Id, UnitNames>,
+): Record<string, string> {
   const { errors } = amendMessages[spec.language];
   const isEmpty = ({ nominationId, to }: Change) => nominationId === "" && to === "";
   if (changes.every(isEmpty)) return { "nominee-0": errors.nothing };

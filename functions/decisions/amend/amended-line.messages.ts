@@ -6,7 +6,8 @@ import { amendMessages } from "./amend.messages.ts";
 
 const amendedLineMessages = defineMessages({
   vi: {
-    now: (part: string, text: string, citation: string) => `${part} nay ghi là “${text}”, theo Quyết định số ${citation}.`,
+    now: (part: string, text: string, citation: string) =>
+      `${part} nay ghi là “${text}”, theo Quyết định số ${citation}.`,
     replaced: (part: string, from: string, to: string) => `${part}: sửa “${from}” thành “${to}”.`,
     added: (part: string, to: string) => `${part}: bổ sung “${to}”.`,
   },

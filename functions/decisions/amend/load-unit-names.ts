@@ -28,7 +28,9 @@ export async function loadUnitNames(
   return new Map(
     checked.map(({ awardee, unit }) => {
       const neighbours = active.filter(({ province }) => province === unit.province);
-      const successors = neighbours.filter(({ id }) => organisationLineage(id, known).some((one) => one.id === unit.id));
+      const successors = neighbours.filter(({ id }) =>
+        organisationLineage(id, known).some((one) => one.id === unit.id),
+      );
       const own = lineageNames([...organisationLineage(unit.id, known), ...successors]);
       return [awardee.nominationId, { own, others: neighbours.map(({ name }) => name) }];
     }),

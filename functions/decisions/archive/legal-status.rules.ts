@@ -49,7 +49,8 @@ export function compareOldestFirst(a: AmendmentSummary, b: AmendmentSummary): nu
 
 /** Selects the amendments of the same decision that came after one, and that concern any of its awardees. */
 export function selectLaterAmendments(own: AmendmentSummary, all: readonly AmendmentSummary[]): AmendmentSummary[] {
-  const sharesAwardee = ({ nominationIds }: AmendmentSummary) => nominationIds.some((id) => own.nominationIds.includes(id));
+  const sharesAwardee = ({ nominationIds }: AmendmentSummary) =>
+    nominationIds.some((id) => own.nominationIds.includes(id));
   return all.filter((other) => compareOldestFirst(own, other) < 0 && sharesAwardee(other));
 }
 

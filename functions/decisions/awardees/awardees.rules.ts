@@ -81,7 +81,9 @@ function splitPlace(
 /** Cites each correction or change of a listed line, because the list then differs from the decision. */
 function citeAmendments({ amendedBy = [] }: Decision, listed: readonly ListedLine[], language: Language): string[] {
   return amendedBy.flatMap(({ act, number, date, nominationIds }) => {
-    const rows = listed.filter(({ nominationId }) => nominationIds.includes(nominationId)).map(({ position }) => position);
+    const rows = listed
+      .filter(({ nominationId }) => nominationIds.includes(nominationId))
+      .map(({ position }) => position);
     if (rows.length === 0) return [];
 
     const { amendedBy: by, related } = amendmentMessages[language];

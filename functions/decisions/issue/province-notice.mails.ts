@@ -1,4 +1,3 @@
-import { formatNoticeChanges } from "../record/amendment.mails.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import {
@@ -15,6 +14,7 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
+import { formatNoticeChanges } from "../record/amendment.mails.ts";
 import { buildDecisionMail, decisionMailLabel, type DecisionMailFacts } from "../record/decision.mails.ts";
 
 type NoticeFacts = DecisionMailFacts & {

@@ -1,8 +1,7 @@
-import { describeLineChange } from "../amend/amended-line.messages.ts";
-import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import { buildDossierRow, type NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
+import { abridgeText } from "#functions/platform/mails/mail-length.rules.ts";
 import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Amendment, AwardeeLineChange, Decision } from "#schemas/decision.ts";
@@ -11,6 +10,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { describeLineChange } from "../amend/amended-line.messages.ts";
 
 /** Messages for emails about a decision that amends or revokes another. */
 export const amendmentMessages = {
@@ -99,7 +99,10 @@ export function awardAmendedMail(
     ],
   });
   const news = amendmentMessages.summaries[act](formatDecisionNumber(number));
-  return holdForDigest(mail, buildDossierRow(nomination, news + formatNoticeChanges(changes) + formatNoticeReason(reason)));
+  return holdForDigest(
+    mail,
+    buildDossierRow(nomination, news + formatNoticeChanges(changes) + formatNoticeReason(reason)),
+  );
 }
 
 export const nameCorrectedMail = (

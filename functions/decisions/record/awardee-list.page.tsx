@@ -1,4 +1,3 @@
-import type { RelatedDecision } from "../verify/published-facts.rules.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { RowMenu } from "#functions/platform/components/actions.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
@@ -12,6 +11,7 @@ import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.r
 import { upperFirst } from "#schemas/values/letter-case.ts";
 import { rewordMessages } from "../amend/reword-line.messages.ts";
 import { spellingMessages } from "../document/spelling.messages.ts";
+import type { RelatedDecision } from "../verify/published-facts.rules.ts";
 import { decisionDetailMessages } from "./decision.messages.ts";
 
 export type FollowingAmendment = RelatedDecision & { readonly id: string };
@@ -54,7 +54,9 @@ function AwardeeRow({ decision, allianceIds, followedBy, nominationId, line, rev
   const messages = decisionDetailMessages[language];
   const post = upperFirst([line.kind, line.place].filter((part) => part !== undefined).join(", "));
   const revocation = decision.amendedBy?.find(({ by }) => by === revokedBy);
-  const revokedIn = revocation ? formatDecisionNumber(revocation.number) : followedBy?.find(({ id }) => id === revokedBy)?.number;
+  const revokedIn = revocation
+    ? formatDecisionNumber(revocation.number)
+    : followedBy?.find(({ id }) => id === revokedBy)?.number;
   const editPath = (act: "merit" | "name" | "post") =>
     `${routes.decisionAmendment(decision.id, act)}?nomination=${nominationId}`;
 

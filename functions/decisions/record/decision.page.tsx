@@ -218,7 +218,9 @@ function Standing({ decision, followedBy, lines }: DecisionView) {
   const { language } = usePageContext();
   const { state, date, approval, signedCopy } = decision;
   const issuedBy = approval && date !== undefined && (
-    <IssuedBy facts={{ date, signer: formatSigner(approval), ...(signedCopy && { signedExternally: signedCopy.kind }) }} />
+    <IssuedBy
+      facts={{ date, signer: formatSigner(approval), ...(signedCopy && { signedExternally: signedCopy.kind }) }}
+    />
   );
   if (followedBy.length > 0) {
     return (

@@ -3,8 +3,8 @@ import type { Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { applyAmendmentsToLines, type CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { isRestoredAmendment, selectLaterAmendments } from "../archive/legal-status.rules.ts";
-import type { FollowingAmendment } from "./awardee-list.page.tsx";
 import { toRelatedDecision } from "../verify/published-facts.rules.ts";
+import type { FollowingAmendment } from "./awardee-list.page.tsx";
 
 /** What has become of the awardees of an issued correction or change. */
 type LaterActs = {

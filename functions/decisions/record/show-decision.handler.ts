@@ -1,4 +1,3 @@
-import { loadLaterActs } from "./load-later-acts.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { findDecisionStep } from "#functions/nominations/turn/decision-step.rules.ts";
 import { describeBlockedDecision } from "#functions/nominations/turn/interruption.rules.ts";
@@ -26,6 +25,7 @@ import { findSignerReminderRefusal, isStandInAwaited } from "../sign/signature-w
 import { DecisionPage, type DecisionNotice } from "./decision.page.tsx";
 import { loadDecision } from "./find-decision.ts";
 import { hasBlockedAwardee } from "./listed-nominations.ts";
+import { loadLaterActs } from "./load-later-acts.ts";
 
 type ShowDecisionRequest = Pick<SignedInRequest<{ id: string }>, "pageContext" | "params" | "query">;
 

@@ -1,12 +1,12 @@
-import type { Deps } from "#functions/ports/deps.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import type { Deps } from "#functions/ports/deps.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { Slug } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -52,7 +52,10 @@ export async function showAwards(
 }
 
 /** A merged alliance does not name its successor, but is among that one's predecessors. */
-async function findSuccessor({ registry }: Pick<Deps, "registry">, unit: Organisation): Promise<Organisation | undefined> {
+async function findSuccessor(
+  { registry }: Pick<Deps, "registry">,
+  unit: Organisation,
+): Promise<Organisation | undefined> {
   if (unit.mergedInto !== undefined) return registry.findOrganisation(unit.mergedInto);
   if (unit.kind !== "provincial-alliance" || unit.until === undefined) return undefined;
   return (await registry.listAlliances()).find(({ predecessors }) => predecessors.includes(unit.id));

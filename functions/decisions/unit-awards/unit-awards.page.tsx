@@ -1,5 +1,3 @@
-import { describeAmendedLine } from "../amend/amended-line.messages.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { keepNumbersWhole } from "#functions/platform/components/document-numbers.tsx";
@@ -10,7 +8,9 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import type { QrCodeShape } from "#schemas/documents/document.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
+import { describeAmendedLine } from "../amend/amended-line.messages.ts";
 import { awardRecordMessages } from "./unit-awards.messages.ts";
 import { describeAwardDecision } from "./unit-awards.rules.ts";
 

@@ -1,6 +1,6 @@
-import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import { certificateHeadline, isPrintedName } from "#functions/nominations/letters/certificate.rules.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
+import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import type { NumberInYear, ProducedDocument } from "#schemas/documents/produced-document.ts";
 import { listSignedAwards } from "../archive/signed-awards.rules.ts";
 import type { SignedDocument } from "../archive/signed-record.rules.ts";

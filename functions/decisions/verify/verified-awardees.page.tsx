@@ -34,7 +34,9 @@ export function VerifiedAwardees({ facts, honoured, units, changes = [] }: Props
       <p class="facts" id="awardee-count">
         {standing.length === 0 ? messages.noneStands : describeCount(formatAwardeeCount(standing, language))}
       </p>
-      {[...facts.amendedBy, ...facts.followedBy].some(({ act }) => act !== "revoke") && <p class="facts">{messages.asNow}</p>}
+      {[...facts.amendedBy, ...facts.followedBy].some(({ act }) => act !== "revoke") && (
+        <p class="facts">{messages.asNow}</p>
+      )}
       <FoldedList
         items={rows}
         isException={(row) => row.line.revokedBy !== undefined || row.changes.length > 0}

@@ -1,5 +1,4 @@
 import { describeAmendedLine } from "#functions/decisions/amend/amended-line.messages.ts";
-import { findAmendedLine } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { loadSignedCopies } from "#functions/decisions/archive/signed-copies.ts";
 import {
   decisionCaption,
@@ -13,6 +12,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { findAmendedLine } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { formatDecisionNumber, toNumberKey, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";

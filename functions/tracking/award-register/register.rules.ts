@@ -1,9 +1,9 @@
 import { describeAmendedLine } from "#functions/decisions/amend/amended-line.messages.ts";
-import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { NomineeKind } from "#schemas/catalogue/awards.ts";
+import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { nationalProvince, type RegisterRow } from "#schemas/registry/register-row.ts";

@@ -1,8 +1,8 @@
-import type { AmendedLine } from "../../documents/amended-line.ts";
-import { formatShortCitation } from "./decision-citation.rules.ts";
 import type { Decision } from "../../decision.ts";
+import type { AmendedLine } from "../../documents/amended-line.ts";
 import type { Nomination } from "../../nominations/nomination.ts";
 import type { Id } from "../../primitives.ts";
+import { formatShortCitation } from "./decision-citation.rules.ts";
 
 /** Lists the names that later decisions gave to an awardee, oldest first. */
 export const listCorrectedNames = ({ amendedBy = [] }: Pick<Decision, "amendedBy">, nominationId: Id): string[] =>

@@ -1,9 +1,9 @@
-import { findAmendedLine } from "./corrected-names.rules.ts";
 import type { Awardee, Decision } from "../../decision.ts";
 import type { Nomination, Nominee } from "../../nominations/nomination.ts";
 import type { DecisionNumber } from "../../primitives.ts";
 import type { PastAward } from "../../registry/registry.ts";
 import { awardStanding, type StandingFields } from "../award-standing.rules.ts";
+import { findAmendedLine } from "./corrected-names.rules.ts";
 import { formatShortCitation } from "./decision-citation.rules.ts";
 import { formatDecisionNumber } from "./decision-number.rules.ts";
 

@@ -3,6 +3,9 @@
 import { PutObjectCommand, S3Client } from "@aws-sdk/client-s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { sha256Hex, keys } from "#functions/adapters/dynamodb/keys.ts";
+import { copyAmendedLines } from "#functions/adapters/dynamodb/migrations/copy-amended-lines.ts";
+import { buildAwardKey } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { startAmendment, type AmendmentInput } from "#functions/decisions/amend/start-amendment.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
@@ -10,15 +13,12 @@ import { publishDecision } from "#functions/decisions/issue/publish-decision.han
 import { approveDecision } from "#functions/decisions/sign/approve-decision.ts";
 import { fingerprintDraft } from "#functions/decisions/sign/draft-fingerprint.rules.ts";
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
-import { copyAmendedLines } from "#functions/adapters/dynamodb/migrations/copy-amended-lines.ts";
-import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { pendingMigrations } from "#schemas/runtime/data-format.ts";
-import { scanFromStart } from "#test/support/scan-from-start.ts";
-import { buildAwardKey } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { pendingMigrations } from "#schemas/runtime/data-format.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
@@ -183,7 +183,11 @@ describe("verification of a decision amended twice", () => {
     const [signed, draft, ...others] = await season.findDifferences("01/2022");
     expect(signed).toMatch(/^what was amended: .*HTX Kẻ Khác.*HTX số Hai/);
     expect(draft).toMatch(/^02\/QĐ-LMHTXVN: SHA-256 of the draft: /);
-    expect(others).toEqual(["amended line", "corrected name and award", "amended line"].map((what) => expect.stringContaining(what)));
+    expect(others).toEqual([
+      expect.stringContaining("amended line"),
+      expect.stringContaining("corrected name and award"),
+      expect.stringContaining("amended line"),
+    ]);
   });
 
   it("still shows the revocation on the public page after it is deleted from every table", async () => {
@@ -220,11 +224,16 @@ describe("verification of a decision amended twice", () => {
 describe("amended lines that data format 19 did not copy", () => {
   const withoutLine = ({ amendedLine: _line, ...item }: Record<string, unknown>) => item;
   const migrate = () =>
-    copyAmendedLines({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart(), warn: expect.unreachable });
+    copyAmendedLines({
+      table: dynamoWorkTable(localConfig.tables.work),
+      scanner: scanFromStart(),
+      warn: expect.unreachable,
+    });
 
   beforeEach(async () => {
     const { year } = (await season.deps.decisions.find(season.decisionId))!;
-    for (const row of await season.deps.decisions.listAwardRows(year)) await season.tamper("work", buildAwardKey(row), withoutLine);
+    for (const row of await season.deps.decisions.listAwardRows(year))
+      await season.tamper("work", buildAwardKey(row), withoutLine);
     for (const number of [1, 2]) await season.tamper("work", keys.nomination(anId("n", number)), withoutLine);
   });
 

@@ -1,10 +1,10 @@
-import { copyAmendedLines } from "./copy-amended-lines.ts";
 import * as z from "zod";
 import type { DataFormatStore, MigrationOptions } from "#functions/ports/migrations.ts";
 import { FormatMarker, formatMarkerKey, type TableMigrationName } from "#schemas/runtime/data-format.ts";
 import { registryLayoutKey } from "#schemas/runtime/tables.ts";
 import { affiliateAccounts } from "./affiliate-accounts.ts";
 import { claimUniqueValues } from "./claim-unique-values.ts";
+import { copyAmendedLines } from "./copy-amended-lines.ts";
 import { countOpenNominations } from "./count-open-nominations.ts";
 import { followAnswers } from "./follow-answers.ts";
 import { indexAddresses } from "./index-addresses.ts";
