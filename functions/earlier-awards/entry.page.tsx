@@ -1,5 +1,5 @@
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
-import { wasSentBefore } from "#functions/nominations/documents/pages.rules.ts";
+import { wasSentBefore } from "#functions/nominations/documents/pages/batches.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";

@@ -49,7 +49,10 @@ const vi = (daysOf: DaysOf): Guides => ({
         "Hội đồng hỏi đơn vị?",
         "Ông/bà mở đường dẫn trong thư, viết trả lời và gửi kèm tệp trước khi phiên bỏ phiếu đóng. Không phải nộp lại hồ sơ.",
       ],
-      ["Không tải được tệp lên?", `Mỗi tệp tối đa ${maxMegabytes} MB.`],
+      [
+        "Không tải được tệp lên?",
+        `Nếu mất mạng giữa chừng, hãy bấm “Gửi lại”. Nếu đã đóng trang, hãy mở lại hồ sơ: hồ sơ ghi rõ còn thiếu mấy tệp, và bản cũ được giữ đến khi bản mới đủ trang. Mỗi tệp tối đa ${maxMegabytes} MB.`,
+      ],
       ["Chưa có mã đăng nhập?", "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh."],
     ],
   },
@@ -158,7 +161,10 @@ const en = (daysOf: DaysOf): Guides => ({
         "What if the council asks a question?",
         "Open the link in the email, and send your answer and files before the vote closes. You do not submit the dossier again.",
       ],
-      ["Why does a file not upload?", `A file may have up to ${maxMegabytes} MB.`],
+      [
+        "Why does a file not upload?",
+        `If the connection drops, press “Send again”. If you have closed the page, open the dossier: it says how many files are missing, and keeps an old version until the new one is whole. A file may have up to ${maxMegabytes} MB.`,
+      ],
       [
         "Where is my sign-in code?",
         "Look in your spam folder. If your address has changed, tell the provincial alliance.",

@@ -1,4 +1,5 @@
 import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
+import { countMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
@@ -65,9 +66,11 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
     const status = judgeListSubmitAttempt(list, job.files, now);
     if (status && now > status.graceEndsAt) await deps.peopleLists.save({ ...list, press: undefined });
     if (status?.next === undefined || status.next === "wait") return;
-    if (status.next !== "submit") {
+    // The checks may have shown that a paper lacks files.
+    const next = status.next === "submit" && countMissingDocuments(job.papers) > 0 ? "obstacle" : status.next;
+    if (next !== "submit") {
       const [first] = await loadListMembers(deps, job);
-      const mails = first ? await buildStopMails(deps, first, { press, cause: status.next, listId: id }) : [];
+      const mails = first ? await buildStopMails(deps, first, { press, cause: next, listId: id }) : [];
       await deps.peopleLists.save({ ...list, press: { ...press, stoppedAt: now } }, [], mails);
       await deps.mailer.sendQueued(...mails);
       return;

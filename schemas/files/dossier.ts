@@ -33,10 +33,17 @@ export const Thumbnail = z.object({
 });
 export type Thumbnail = z.infer<typeof Thumbnail>;
 
-/** Which upload form sent a file, and its index among the files that were chosen together. */
+/** The files that were chosen together, and a file's index among them. */
 const UploadBatch = z.object({
+  /** The script's id for the batch, which outlasts a renewal of the form. Without script, the id of the form. */
   formId: Id,
   index: NonNegativeInt,
+  /** How many files were chosen. Forms without script and the API do not say. */
+  size: PositiveInt.optional(),
+  /** The batch was sent to replace the whole document. */
+  replacesAll: z.literal(true).optional(),
+  /** The unanswered upload that the sender gave up for this batch, as `{batch id}.{index}`. */
+  abandons: z.string().optional(),
   /** When S3 stored it, to the second. Its check may come minutes later, and out of order. */
   sentAt: Instant.optional(),
 });
@@ -73,6 +80,10 @@ export const DossierFile = z.discriminatedUnion("state", [
     versionId: z.string(),
     /** Sort key within the slot. Files stored without one come first, oldest first. */
     position: PositiveInt.optional(),
+    /** Set while its document lacks files: how many the pages with this field must be at least. */
+    expected: PositiveInt.optional(),
+    /** A page of an unfinished replacement. It is not in the dossier, where the old pages still are. */
+    held: z.literal(true).optional(),
     thumbnail: Thumbnail.optional(),
     /** Degrees clockwise by which a photo is displayed. The dossier's hash does not cover it. */
     turned: z.literal([90, 180, 270]).optional(),

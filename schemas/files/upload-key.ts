@@ -5,6 +5,7 @@ import { Id } from "../primitives.ts";
 export type UploadTarget = {
   readonly nominationId: Id;
   readonly slot: Slot;
+  /** The script's id for the files that were chosen together, or else the id of the form. */
   readonly formId: Id;
   /** The id of the file to replace, or `"all"`. Undefined adds the file. */
   readonly replaces?: string | undefined;
@@ -12,9 +13,16 @@ export type UploadTarget = {
   readonly question?: number | undefined;
   /** The position among files chosen together. Their checks may finish in any order. */
   readonly index: number;
+  /** How many files were chosen together. Only the script says. */
+  readonly size?: number;
+  /** The unanswered upload that the sender gave up for these files, as `{batch id}.{index}`. */
+  readonly abandons?: string;
 };
 
-/** Builds the S3 key that an upload form signs. The page's script appends `/{index}` for each file. */
+/**
+ * Builds the S3 key that an upload form signs as a prefix. For each file, the page's script appends
+ * `/{index}/of/{size}/{batch id}`, and `/not/{batch id}.{index}` if it has given up an upload.
+ */
 export const buildUploadKey = ({
   nominationId,
   slot,
@@ -34,14 +42,17 @@ export const deriveFileId = (
   { key, versionId }: { readonly key: string; readonly versionId: string },
 ): Id => `f-${sha256(`${key} ${versionId}`).slice(0, 16)}`;
 
-const keyPattern = /^incoming\/([^/]+)\/([^/]+)\/([^/]+)(?:\/replace\/([^/]+)|\/answer\/(\d{1,3}))?(?:\/(\d{1,3}))?$/;
+const formPattern = String.raw`incoming/([^/]+)/([^/]+)/([^/]+)(?:/replace/([^/]+)|/answer/(\d{1,3}))?`;
+const batchPattern = String.raw`/of/([1-9]\d?)/([^/]+)(?:/not/(f-[0-9a-f]{16}\.\d{1,3}))?`;
+const keyPattern = new RegExp(String.raw`^${formPattern}(?:/(\d{1,3})(?:${batchPattern})?)?$`);
 
 /** Parses an S3 key. Returns undefined if it is not an upload to a dossier or list. */
 export function parseUploadKey(key: string): UploadTarget | undefined {
-  const [, nominationId = "", slot = "", formId = "", replaces, question, index = "0"] = keyPattern.exec(key) ?? [];
-  if (!isSlot(slot) || !Id.safeParse(nominationId).success || !Id.safeParse(formId).success) {
-    return undefined;
-  }
+  const [, nominationId = "", slot = "", signedId = "", replaces, question, index = "0", size, batchId, abandons] =
+    keyPattern.exec(key) ?? [];
+  const formId = batchId ?? signedId;
+  if (!isSlot(slot) || ![nominationId, signedId, formId].every((id) => Id.safeParse(id).success)) return undefined;
+
   return {
     nominationId,
     slot,
@@ -49,6 +60,8 @@ export function parseUploadKey(key: string): UploadTarget | undefined {
     replaces,
     ...(question !== undefined && { question: Number(question) }),
     index: Number(index),
+    ...(size !== undefined && { size: Number(size) }),
+    ...(abandons !== undefined && { abandons }),
   };
 }
 

@@ -42,6 +42,7 @@ export type EventFacts = {
   "file-removed": FileFacts;
   "file-moved": FileFacts;
   "file-turned": FileFacts;
+  "file-finished": FileFacts;
   "submit-pressed": { pressedAt: string };
   "submit-stopped": NoFacts;
   submitted: Version;

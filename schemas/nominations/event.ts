@@ -36,6 +36,7 @@ export const EventKind = z.enum([
   "file-removed",
   "file-moved",
   "file-turned",
+  "file-finished",
   /** "Submit" was pressed, and the submission follows later unless it is stopped. */
   "submit-pressed",
   "submit-stopped",

@@ -14,6 +14,7 @@ const authoringEventKinds: readonly EventKind[] = [
   "resubmitted",
   "file-moved",
   "file-turned",
+  "file-finished",
 ];
 
 /** The system also writes `described`, when it confirms a unit that has joined. That is no edit. */

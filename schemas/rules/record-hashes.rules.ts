@@ -71,7 +71,7 @@ export function hashNominationRecords(
   }
 
   for (const file of files) {
-    const digest = digestWithout(DossierFile.parse(file), ["removed"], sha256);
+    const digest = hashFile(DossierFile.parse(file), sha256);
     digests.set(fileHashKey(file.id), digest);
     if (file.removed) digests.set(`removal of ${file.id}`, digest);
   }
@@ -80,6 +80,12 @@ export function hashNominationRecords(
     digests.set(`dossier ${dossier.number}`, digestWithout(DossierVersion.parse(dossier), [], sha256));
   return Object.fromEntries(digests);
 }
+
+/** A page loses `expected` and `held` once its document is whole. A version's hash says which pages were submitted. */
+const hashFile = (file: DossierFile, sha256: (text: string) => string): Digest =>
+  file.state === "accepted"
+    ? digestWithout(file, ["removed", "expected", "held"], sha256)
+    : digestWithout(file, ["removed"], sha256);
 
 /** The sweep changes whom a refusal asks without an event. The list only names people, and grants nothing. */
 function withoutAskedApprovers(nomination: Nomination): Nomination {

@@ -3,6 +3,7 @@ import { FactName, type CheckedFact } from "#schemas/nominations/assisted-writin
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isAppraisedOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { currentFiles } from "../documents/file-order.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { digestText } from "../submit/timely-attempt.rules.ts";
 
@@ -72,8 +73,7 @@ function factContent(
     case "earlierAwards":
       return [earlierAwards];
     case "papers":
-      return files
-        .flatMap((file) => (file.state === "accepted" && !file.removed ? [file] : []))
+      return currentFiles(files)
         .map(({ slot, sha256 }) => `${slot} ${sha256}`)
         .sort();
   }

@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { currentFiles } from "./file-order.rules.ts";
+import { applyChanges } from "./pages/unfinished.rules.ts";
 
 /** Saves the files that `change` returns for a session's signed minutes, and returns all files. */
 export function changeSignedMinutes(
@@ -15,7 +16,7 @@ export function changeSignedMinutes(
     const minutes = await sessions.findSignedMinutes(sessionId);
     const files = await sessions.listMeetingFiles(sessionId);
     const changed = change(files);
-    const after = [...new Map([...files, ...changed].map((file) => [file.id, file])).values()];
+    const after = applyChanges(files, changed);
     if (changed.length > 0)
       await sessions.saveSignedMinutes({ ...minutes, pages: currentFiles(after).length }, changed);
     return after;

@@ -61,12 +61,19 @@ async function receiveDocument(
   const uploaded = scanRefusalReason(event.verdict) ?? (await deps.files.download(event.key, event.versionId));
   if (uploaded === undefined) return { outcome: "ignored" };
 
-  const { nominationId, slot, formId, index, replaces } = target;
+  const { nominationId, slot, formId, index, size, abandons, replaces } = target;
   const checksSignatures = isCheckedOnArrival(nominationId, slot);
   const inspection = await inspectAndStoreUpload(deps, nominationId, id, uploaded, { checksSignatures });
 
   const sentAt = typeof uploaded === "object" ? uploaded.sentAt : undefined;
-  const batch = { formId, index, ...(sentAt !== undefined && { sentAt }) };
+  const batch = {
+    formId,
+    index,
+    ...(size !== undefined && { size }),
+    ...(size !== undefined && replaces === "all" && { replacesAll: true as const }),
+    ...(abandons !== undefined && { abandons }),
+    ...(sentAt !== undefined && { sentAt }),
+  };
   const received = { receivedAt: deps.clock.now(), removed: false, batch };
   return destination.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
 }

@@ -79,9 +79,16 @@ function ListSlot({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
   const { pageInfo, forms, uploadStatus, received, openSlot } = props;
   // The page reloads itself just after an upload, which would lose a chosen file.
   const slotForms = uploadStatus.refresh ? undefined : forms.filter(({ slot }) => slot === entry.slot);
+  const state = getSlotRowState(entry, uploadStatus);
   return (
-    <SlotRow entry={entry} state={getSlotRowState(entry, uploadStatus)} isOpen={entry.slot === openSlot}>
-      <SlotFiles uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} received={received} />
+    <SlotRow entry={entry} state={state} isOpen={entry.slot === openSlot}>
+      <SlotFiles
+        uploadUrl={pageInfo.uploadUrl}
+        entry={entry}
+        forms={slotForms}
+        received={received}
+        isChecking={state === "checking"}
+      />
       {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
     </SlotRow>
   );

@@ -4,7 +4,7 @@ import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { type DossierFile, isWord, maxEvidenceFiles } from "#schemas/files/dossier.ts";
 import type { FileCheckResult } from "#schemas/files/received-file.ts";
-import { findPlaceInSentOrder } from "./pages.rules.ts";
+import { findPlaceInSentOrder } from "./pages/batches.rules.ts";
 
 /** Refused and removed uploads that stay on an entry, so that a redelivered event is recognised. */
 const maxDiscardedFiles = 10;

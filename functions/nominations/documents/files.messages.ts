@@ -34,6 +34,17 @@ export const filesMessages = defineMessages({
     waitForCheck: "Chưa gửi được, vì còn tệp đang kiểm tra",
     checkingNext:
       "Tệp đã tới nơi. Việc kiểm tra có thể mất vài phút; chưa xong thì chưa có gì được gửi đi. Nếu không cần tệp hoặc chờ quá lâu, hãy bỏ tệp.",
+    unfinished: {
+      title: (paper: string, missing: number) => `${paper}: còn thiếu ${missing} tệp`,
+      count: (arrived: number, missing: number) =>
+        `Mới nhận ${arrived} trong ${arrived + missing} tệp đã chọn. Hãy gửi thêm ${missing} tệp còn thiếu.`,
+      arrived: (names: string) => `Đã nhận: ${names}.`,
+      oldStays: "Bản cũ vẫn được giữ cho đến khi bản mới đủ trang.",
+      next: "Các tệp khác chưa tới nơi hoặc không được nhận. Hãy gửi thêm các tệp đó; nếu không cần nữa, hãy chọn dưới đây.",
+      accept: (count: number) => `Giấy này chỉ có ${count} tệp đã nhận`,
+      replaceWith: (count: number) => `Thay bản cũ bằng ${count} tệp đã nhận`,
+      keepOld: "Giữ bản cũ, bỏ bản mới",
+    },
     lookAgain: "Xem đã kiểm tra xong chưa",
     tryAgain: "Quay lại để thử lần nữa",
     late: "Tệp tới muộn nên không được nhận",
@@ -81,6 +92,17 @@ export const filesMessages = defineMessages({
     waitForCheck: "Not sent yet, because a file is still being checked",
     checkingNext:
       "The file has arrived. Its check can take a few minutes, and nothing is sent on before it ends. If you do not need the file or it takes too long, remove it.",
+    unfinished: {
+      title: (paper, missing) => `${paper}: ${withCount(missing, "file is", "files are")} missing`,
+      count: (arrived, missing) =>
+        `Only ${arrived} of the ${arrived + missing} chosen files ${agreeWith(arrived, "is", "are")} here. Add the missing ${withCount(missing, "file")}.`,
+      arrived: (names) => `Accepted: ${names}.`,
+      oldStays: "The old version is kept until the new one is whole.",
+      next: "The other files did not arrive, or were not accepted. Add them, or choose below if they are not needed.",
+      accept: (count) => `The document is complete with ${withCount(count, "file")}`,
+      replaceWith: (count) => `Replace the old version with ${withCount(count, "file")}`,
+      keepOld: "Keep the old version, and drop the new one",
+    },
     lookAgain: "See whether the check has finished",
     tryAgain: "Go back to try again",
     late: "A file came too late and was not accepted",

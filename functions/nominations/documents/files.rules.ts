@@ -3,7 +3,8 @@ import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
-import { insertIntoSlot, movePage } from "./pages.rules.ts";
+import { insertIntoSlot, movePage, removePage } from "./pages/pages.rules.ts";
+import { asRemoved, findUnfinishedPaper, finishPaper, type UnfinishedPaper } from "./pages/unfinished.rules.ts";
 
 export type NominationFilesUpdate = NominationUpdate & { readonly files: readonly DossierFile[] };
 
@@ -26,25 +27,41 @@ export function toFileEvent(file: DossierFile): EventContent {
     : { kind: "file-refused", facts: { ...facts, refusal: file.reason } };
 }
 
-/** A move, turn or removal requested on the upload page, with the file records that it changes. */
+/** An edit requested on the upload page, with the file records that it changes. */
 type FileEdit = {
-  readonly kind: "file-moved" | "file-removed" | "file-turned";
+  readonly kind: "file-finished" | "file-moved" | "file-removed" | "file-turned";
   readonly file: DossierFile;
   readonly changed: readonly DossierFile[];
 };
 
 /**
- * Parses `remove={id}`, `move={id}&to={page}` or `turn={id}&to={degrees}` into an edit; undefined when nothing changes,
- * as on a repeated request.
+ * Parses `move={id}&to={page}`, `turn={id}&to={degrees}` or what `parseBasicEdit` takes into an edit; undefined when
+ * nothing changes, as on a repeated request.
  */
 export function parseFileEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
   const file = findEditedFile(form, files);
   if (!file || file.removed) return undefined;
   if (form.has("turn")) return turnPhoto(file, form.get("to"));
-  // Soft delete, because earlier versions of the dossier still show the file.
-  if (!form.has("move")) return { kind: "file-removed", file, changed: [{ ...file, removed: true }] };
+  if (!form.has("move")) return parseBasicEdit(form, files);
   const changed = movePage(files, file, Number(form.get("to")));
   return changed.length === 0 ? undefined : { kind: "file-moved", file, changed };
+}
+
+export const isBasicEdit = (form: URLSearchParams): boolean => form.has("remove") || form.has("finish");
+
+/**
+ * Parses the edits that every page with uploads takes: `remove={id}`, and `finish={id}` for the unfinished document
+ * that has this page. With `keep=old`, that discards the replacement instead.
+ */
+export function parseBasicEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
+  const file = files.find(({ id }) => id === (form.get("remove") ?? form.get("finish")));
+  if (!file || file.removed) return undefined;
+  if (form.has("remove")) return { kind: "file-removed", file, changed: removePage(files, file) };
+
+  const paper = findUnfinishedPaper(files, file.slot);
+  if (!paper?.arrived.some(({ id }) => id === file.id)) return undefined;
+  if (form.get("keep") !== "old") return { kind: "file-finished", file, changed: finishPaper(paper) };
+  return paper.old.length > 0 ? { kind: "file-removed", file, changed: paper.arrived.map(asRemoved) } : undefined;
 }
 
 function turnPhoto(file: DossierFile, to: string | null): FileEdit | undefined {
@@ -71,12 +88,12 @@ export const openRowSuffix = (slot: Slot, anchor: string = slot): string => `?op
 export function fileEditRedirectSuffix(form: URLSearchParams, files: readonly DossierFile[]): string {
   const file = findEditedFile(form, files);
   if (form.has("turn")) return file ? openRowSuffix(file.slot, file.id) : "";
-  if (form.has("move")) return file ? openRowSuffix(file.slot) : "";
+  if (form.has("move") || form.has("finish")) return file ? openRowSuffix(file.slot) : "";
   return file ? `?said=removed&open=${file.slot}` : "?said=removed";
 }
 
 const findEditedFile = (form: URLSearchParams, files: readonly DossierFile[]): DossierFile | undefined =>
-  files.find(({ id }) => id === (form.get("turn") ?? form.get("move") ?? form.get("remove")));
+  files.find(({ id }) => id === (form.get("turn") ?? form.get("move") ?? form.get("remove") ?? form.get("finish")));
 
 /** An upload that is not among its record's files. A written opinion's has no slot. */
 export type UnrecordedUpload = {
@@ -90,11 +107,17 @@ export type UploadStatus = {
   readonly pending: readonly UnrecordedUpload[];
   /** Arrived after the record had closed. */
   readonly late: readonly UnrecordedUpload[];
+  /** The documents that lack files, which no act may send on. */
+  readonly unfinished: readonly UnfinishedPaper[];
   /** Set for the first seconds after an upload, while the page reloads itself. */
   readonly refresh: { readonly seconds: number; readonly to: string } | undefined;
 };
 
-export type RecordedFile = { readonly id: string; readonly slot?: Slot };
+/** Whether an act that closes the record must be refused for its uploads. */
+export const hasUnsettledUploads = ({ pending, unfinished }: Pick<UploadStatus, "pending" | "unfinished">): boolean =>
+  pending.length > 0 || unfinished.length > 0;
+
+export type RecordedFile = DossierFile | { readonly id: string; readonly slot?: Slot };
 
 /** The page takes no input while it reloads itself, so it must soon stop: a scan can take minutes. */
 const maxPolls = 4;

@@ -6,7 +6,7 @@ import type { Id } from "#schemas/primitives.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { CollectFilesPage, type UploadPageInfo } from "./collect-files.page.tsx";
 import { uploadReturnQuery, findJustReceived } from "./files.rules.ts";
-import { remainingSlotCapacity } from "./pages.rules.ts";
+import { remainingSlotCapacity } from "./pages/limits.rules.ts";
 import { loadUploadStatus } from "./pending/pending-uploads.ts";
 import { findOpenSlot } from "./rows.rules.ts";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
@@ -44,6 +44,7 @@ export async function prepareUploads(
   return {
     uploadStatus: await loadUploadStatus(deps, request, { ownerId, files, isOpen: true }),
     received: findJustReceived(query, files),
+    isRenewal: query.has("renew"),
     openSlot: findOpenSlot(query, target.slots),
     forms: await signUploadForms(deps, target, query.get("replace")),
   };
@@ -82,9 +83,10 @@ export function takesFiles({ byScale }: SlotEntry): boolean {
   return !byScale;
 }
 
-function replacementTarget({ slot, files, several, state }: SlotEntry, toReplace: string | null): string | undefined {
+function replacementTarget(entry: SlotEntry, toReplace: string | null): string | undefined {
+  const { slot, files, several, state, unfinished } = entry;
   const page = files.find(({ id }) => id === toReplace);
   if (page) return page.id;
   const replacesAll = toReplace === slot || state === "fix";
-  return replacesAll && !several && files.length > 0 ? "all" : undefined;
+  return replacesAll && !several && (files.length > 0 || unfinished) ? "all" : undefined;
 }

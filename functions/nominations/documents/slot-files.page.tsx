@@ -21,9 +21,16 @@ type Props = {
   readonly forms: readonly SlotUploadForm[] | undefined;
 };
 
+type SlotFilesProps = Props & {
+  readonly received: readonly DossierFile[];
+  /** The files that seem to be missing may be among those being checked. */
+  readonly isChecking: boolean;
+};
+
 /** Renders a slot's return reasons, its refused uploads and its files. The latest upload's outcome takes the focus. */
-export function SlotFiles({ received, ...props }: Props & { readonly received: readonly DossierFile[] }) {
+export function SlotFiles({ received, isChecking, ...props }: SlotFilesProps) {
   const { uploadUrl, entry } = props;
+  const unfinished = isChecking ? undefined : entry.unfinished;
   const messages = filesMessages[usePageContext().language];
   const isNew = (file: DossierFile) => received.some(({ id }) => id === file.id);
   const justRefused = entry.refused.find(isNew);
@@ -34,7 +41,13 @@ export function SlotFiles({ received, ...props }: Props & { readonly received: r
       {entry.refused.map((file) => (
         <FileRefusalNotice uploadUrl={uploadUrl} file={file} takesFocus={file === justRefused} />
       ))}
-      {!justRefused && entry.files.some(isNew) && (
+      {unfinished && (
+        <p>
+          <strong>{messages.unfinished.count(unfinished.arrived.length, unfinished.missing)}</strong>{" "}
+          {unfinished.old.length > 0 && messages.unfinished.oldStays}
+        </p>
+      )}
+      {!justRefused && !entry.unfinished && entry.files.some(isNew) && (
         <Notice kind="done" title={messages.received} takesFocus>
           <p>{messages.receivedNext}</p>
         </Notice>
@@ -97,6 +110,7 @@ function PageRow({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
           chooseLabel={messages.chooseReplacement}
           form={replacement.form}
           submitLabel={messages.replace}
+          isPage
         />
       )}
     </FileRow>

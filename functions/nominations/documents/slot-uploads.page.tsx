@@ -5,7 +5,7 @@ import { type Slot, slots } from "#schemas/catalogue/documents/slots.ts";
 import { maxFilesPerDossier } from "#schemas/files/dossier.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { filesMessages } from "./files.messages.ts";
-import { maxFilesInSlot } from "./pages.rules.ts";
+import { maxFilesInSlot } from "./pages/limits.rules.ts";
 
 export type SlotUploadForm = {
   readonly slot: Slot;

@@ -11,6 +11,7 @@ import { hasOnlyMeritLine } from "../achievement-report/merit.rules.ts";
 import { meritEditPath } from "../achievement-report/parts.rules.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 import { openRowSuffix } from "../documents/files.rules.ts";
+import { findUnfinishedPaper, type UnfinishedPaper } from "../documents/pages/unfinished.rules.ts";
 import { groupPapersOfOneFile } from "../documents/reuse/same-file.rules.ts";
 import { hasWholeScan } from "../documents/whole-scan.rules.ts";
 import { isSelfScored } from "../scores/scores.rules.ts";
@@ -43,6 +44,8 @@ export type SlotEntry = {
   /** The slot is filled by scoring each criterion of the cluster's scale, not by a file. */
   readonly byScale: boolean;
   readonly filled: boolean;
+  /** Set while files that were chosen for it are missing. That blocks submission, also if it is optional. */
+  readonly unfinished: UnfinishedPaper | undefined;
   /** It has no file of its own, and a scan of the whole dossier stands for it. */
   readonly isCovered: boolean;
 };
@@ -163,16 +166,16 @@ export function buildSlotEntries(
 export const isOpenPoint = ({ textReasons, slots }: Checklist, { slot }: ReturnReason): boolean =>
   slot === undefined ? textReasons.length > 0 : slots.some((entry) => entry.slot === slot && entry.reasons.length > 0);
 
-/** Counts the required document slots that are still empty. */
-export const countMissingDocuments = (entries: readonly SlotEntry[]): number =>
-  entries.filter(({ required, filled }) => required && !filled).length;
+const isGap = ({ required, filled, unfinished }: SlotEntry): boolean =>
+  (required && !filled) || unfinished !== undefined;
+
+/** Counts the documents that are required and absent, or unfinished. */
+export const countMissingDocuments = (entries: readonly SlotEntry[]): number => entries.filter(isGap).length;
 
 /** Returns the required fields and documents that are missing for submission. */
 export const findDossierGaps = ({ texts, slots }: Checklist): readonly DossierGap[] => [
   ...texts.flatMap(({ field, state }) => (state === "missing" ? [{ kind: "text", field } as const] : [])),
-  ...slots.flatMap(({ slot, required, filled, byScale }) =>
-    required && !filled ? [{ kind: "slot", slot, ...(byScale && { byScale }) } as const] : [],
-  ),
+  ...slots.filter(isGap).map(({ slot, byScale }) => ({ kind: "slot", slot, ...(byScale && { byScale }) }) as const),
 ];
 
 function buildTextEntries(nomination: Nomination): TextEntry[] {
@@ -199,6 +202,7 @@ function buildSlotEntry(
   const slotFiles = allFiles.filter((file) => file.slot === slot && !file.removed);
   const files = currentFiles(slotFiles);
   const refused = slotFiles.filter((file) => file.state === "refused");
+  const unfinished = findUnfinishedPaper(slotFiles, slot);
   const isCovered = required && files.length === 0 && hasWholeScan(allFiles);
 
   const reasons = selectReasons(nomination.openReasons ?? [], slot);
@@ -207,6 +211,7 @@ function buildSlotEntry(
   const state = (): ChecklistEntryState => {
     if (reasons.length > 0 || returnElsewhere) return "fix";
     if (refused.length > 0) return "refused";
+    if (unfinished) return "missing";
     if (files.length > 0) return slot === "whole-dossier" && !hasWholeScan(files) ? "refused" : "done";
     if (isCovered) return "covered";
     if (isGeneratedSlot(slot) && pendingHeadName(nomination) !== undefined) return "asked";
@@ -224,6 +229,7 @@ function buildSlotEntry(
     returnElsewhere,
     byScale: false,
     filled: files.length > 0 || isCovered,
+    unfinished,
     isCovered,
   };
 }
@@ -233,5 +239,5 @@ function toScoredEntry({ scoreSheet }: DocumentOwner, entry: SlotEntry, scale: S
   const filled = isSelfScored(scoreSheet, scale);
   const scoringState = filled ? "done" : "missing";
   const state = entry.reasons.length > 0 ? "fix" : scoringState;
-  return { ...entry, byScale: true, isCovered: false, filled, state };
+  return { ...entry, byScale: true, isCovered: false, unfinished: undefined, filled, state };
 }

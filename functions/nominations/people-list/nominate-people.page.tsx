@@ -236,7 +236,9 @@ function SubmitStep({ papers, left, uploadStatus: { pending }, press }: CreatedP
   const { language } = pageContext;
   const messages = bySheetMessages[language];
   const href = `${pagePathname(pageContext)}/files`;
-  const needed = papers.filter(({ required }) => required).map(({ slot }) => slots[slot][language]);
+  const needed = papers
+    .filter(({ required, unfinished }) => required || unfinished)
+    .map(({ slot }) => slots[slot][language]);
   return !hasSentDocuments(papers, pending) ? (
     <>
       <p>{messages.papersFirst(needed.join("; "))}</p>

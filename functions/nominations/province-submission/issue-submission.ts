@@ -16,7 +16,13 @@ import type { SignatureVerdict } from "#schemas/submissions/submission-reference
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import { loadConcerns } from "../concerns/load-concerns.ts";
-import { uploadReturnQuery, type UploadStatus } from "../documents/files.rules.ts";
+import {
+  hasUnsettledUploads,
+  isBasicEdit,
+  parseBasicEdit,
+  uploadReturnQuery,
+  type UploadStatus,
+} from "../documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { listUnconfirmedStateTexts } from "../letters/bases.rules.ts";
 import { startWriteBudget } from "./answers/apply-answer.ts";
@@ -41,7 +47,7 @@ import { getSubmissionMessages } from "./submission.messages.ts";
 type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
 
 /**
- * Handles one submission: shows it, opens one of its files (`?file=`), removes an upload (`remove`), discards it
+ * Handles one submission: shows it, opens one of its files (`?file=`), edits its uploads (`remove`, `finish`), discards it
  * (`discard`) or issues it (`how`). A sent one takes answers. Idempotent: a repeated POST finishes an interrupted
  * issue.
  */
@@ -59,7 +65,7 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
       await finishIssue(deps, submission, files, deadline);
       return reloadPage(request);
     }
-    if (method === "POST" && form.has("remove")) return removeUpload(deps, request, own);
+    if (method === "POST" && isBasicEdit(form)) return editUploads(deps, request, own);
     if (form.has("discard")) return discardSubmission(deps, request, own);
     if (submission.state !== "drawn") return followSubmission(deps, request, own);
     return serveIssueForm(deps, request, own, deadline);
@@ -80,7 +86,7 @@ async function openFile(deps: IssueDeps, { submission, files }: SubmissionWithFi
   return seeOther(await deps.files.createViewUrl(file));
 }
 
-async function removeUpload(
+async function editUploads(
   deps: IssueDeps,
   request: SenderRequest,
   { submission, files }: SubmissionWithFiles,
@@ -88,9 +94,9 @@ async function removeUpload(
   const { form } = request;
   await discardUpload(deps, submission.id, form);
 
-  const removable = submission.state === "drawn" ? files : uploadsOfPart(files, "answer");
-  const file = removable.find((one) => one.id === form.get("remove") && !one.removed);
-  if (file) await deps.submissions.save(submission, [{ ...file, removed: true }]);
+  const editable = files.filter(({ slot }) => submission.state === "drawn" || slot === submissionSlots.answer);
+  const edit = parseBasicEdit(form, editable);
+  if (edit) await deps.submissions.save(submission, edit.changed);
   return reloadPage(request);
 }
 
@@ -128,7 +134,7 @@ async function serveIssueForm(
     show: (state, status) =>
       showDrawn(deps, request, { ...shown, form: state, problem: isWrong ? uploadProblem : undefined }, status),
     save: async ({ how, number = submission.number, date = submission.date }, posted) => {
-      if (shown.uploadStatus.pending.length > 0) return showDrawn(deps, request, { ...shown, form: posted }, 409);
+      if (hasUnsettledUploads(shown.uploadStatus)) return showDrawn(deps, request, { ...shown, form: posted }, 409);
 
       const isBlank = isBlankPaper(submission);
       const numbered = { ...submission, number, date };

@@ -14,7 +14,7 @@ import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import { isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
-import { maxFilesInSlot } from "../documents/pages.rules.ts";
+import { maxFilesInSlot } from "../documents/pages/limits.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";

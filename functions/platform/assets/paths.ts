@@ -2,9 +2,9 @@
 
 /** The URL paths of the stylesheet, scripts, icon, pictures and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.9ea8b9d4bc98.css",
+  stylesheet: "/assets/stylesheet.ddbf22bdd721.css",
   wordText: "/assets/word-text.220d795e6113.css",
-  upload: "/assets/upload.daac35f53a07.js",
+  upload: "/assets/upload.201d85dbdee3.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",
   draft: "/assets/draft.dd2f444ee031.js",

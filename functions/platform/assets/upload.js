@@ -106,11 +106,72 @@ const saveMeritLine = async () => {
   await Promise.race([saving, new Promise((resolve) => setTimeout(resolve, meritWaitMs))]);
 };
 
+/** On AWS a form ends with the credentials that signed it, and S3 may then close the connection without an answer. */
+const maxFormAgeMs = 3600000;
+
+/** The requests that may still be answered, oldest first. There are several after a retry. */
+let openRequests = [];
+
+/** Names the last upload without an answer, which something on the way may still deliver. */
+let unanswered;
+
+let isLeaving = false;
+
+const dropRequests = () => {
+  const dropped = openRequests;
+  openRequests = [];
+  for (const request of dropped) request.abort();
+};
+
+/** S3 answers 403 once the form's policy has ended, and 400 once its credentials have. */
+const readOutcome = ({ status, responseText }) => {
+  if (status === 0 || status >= 500) return "failed";
+  if (status === 403 || responseText.includes("<Code>ExpiredToken</Code>")) return "expired";
+  return status >= 400 ? "rejected" : "sent";
+};
+
+/**
+ * Posts a file, and resolves to the outcome: `overtaken` if another attempt now decides what happens. A buffer or a
+ * proxy takes the last byte long before S3 has it, so silence after that byte only calls `onSilence`.
+ */
+const post = (url, fields, { onProgress, onSilence }) =>
+  new Promise((resolve) => {
+    const request = new XMLHttpRequest();
+    const isLatest = () => openRequests[openRequests.length - 1] === request;
+    let stallTimer;
+    const restartStallTimer = (isWritten) => {
+      clearTimeout(stallTimer);
+      stallTimer = setTimeout(() => (isWritten ? isLatest() && onSilence() : request.abort()), maxStallMs);
+    };
+
+    request.upload.addEventListener("progress", ({ lengthComputable, loaded, total }) => {
+      restartStallTimer(lengthComputable && loaded === total);
+      if (lengthComputable && isLatest()) onProgress(Math.floor((100 * loaded) / total));
+    });
+    request.addEventListener("loadend", () => {
+      clearTimeout(stallTimer);
+      const outcome = readOutcome(request);
+      resolve(outcome === "sent" || isLatest() ? outcome : "overtaken");
+      openRequests = openRequests.filter((other) => other !== request);
+    });
+    openRequests.push(request);
+    request.open("POST", url);
+    request.send(fields);
+    restartStallTimer(false);
+  });
+
+const createBatchId = () =>
+  `f-${Array.from(crypto.getRandomValues(new Uint8Array(8)), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
+
+/** A picker returns new objects, and a cloud drive new time stamps. */
+const isSameFile = (a, b) => a.name === b.name && a.size === b.size;
+
 document.querySelectorAll("form[data-upload]").forEach((form) => {
-  const { atOnce, uploading, notShrunk, uploaded, failed, expired, unreadable } = form.dataset;
-  const { largest, tooLarge, maxFiles, tooMany } = form.dataset;
+  const { atOnce, uploading, notShrunk, uploaded, silent, notSent, retry, unreadable } = form.dataset;
+  const { largest, tooLarge, maxFiles, tooMany, numbered } = form.dataset;
   const input = form.querySelector("input[type=file]");
   const button = form.querySelector("button");
+  const plainLabel = button.textContent;
   const bar = document.createElement("progress");
   const status = document.createElement("p");
   bar.max = 100;
@@ -120,9 +181,10 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   // The button returns only for a retry, so the label has to say what choosing a file does.
   const labelEnd = document.createTextNode(`. ${atOnce}`);
   let isPlain = false;
+  let renewAtMs = Date.now() + maxFormAgeMs;
 
-  // After a lost connection, pressing the button again sends only the files that did not arrive.
-  const sent = new Set();
+  // The files that were chosen together, until all have arrived. A retry sends only those that did not.
+  let batch;
   const prepared = new WeakMap();
 
   const showStatus = (text) => {
@@ -136,88 +198,90 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
       control.disabled = isBusy;
   };
 
+  const showProgress = (text) => {
+    bar.value = 0;
+    form.append(bar);
+    showStatus(text);
+    button.hidden = true;
+    setBusy(true);
+  };
+
   const stop = (text) => {
+    // Choosing the files that an input already has is no change, so nothing would happen.
+    input.value = "";
     bar.remove();
     setBusy(false);
     showStatus(text);
   };
 
   const refuse = (text) => {
-    input.value = "";
     stop(text);
     moveFocusTo(status);
   };
 
+  const withUnsentNames = (text) => {
+    const names = batch.pages.filter(({ isSent }) => !isSent).map(({ file }) => file.name);
+    return batch.pages.length > 1 ? `${text} ${notSent} ${names.join(", ")}.` : text;
+  };
+
   const offerRetry = (text) => {
-    stop(text);
+    stop(withUnsentNames(text));
     button.hidden = false;
     button.focus();
   };
 
-  // Resolves to the HTTP status, or 0 when the connection failed or stalled.
-  const send = (file, text) =>
-    new Promise((resolve) => {
-      const fields = new FormData(form);
-      fields.set("file", file);
-      // Checks finish in any order; the index in the key preserves the page order.
-      if (input.multiple) fields.set("key", `${fields.get("key")}/${sent.size}`);
-      // S3 metadata must be ASCII, and half a surrogate pair cannot be encoded.
-      const name = Array.from(file.name).slice(-150).join("");
-      fields.set("x-amz-meta-name", encodeURIComponent(name));
-      // CORS blocks following S3's redirect to our origin, so the script navigates by itself.
-      fields.set("success_action_redirect", "");
+  const send = (page, content, text) => {
+    const fields = new FormData(form);
+    fields.set("file", content);
+    // By these the server orders the pages, counts the missing ones, and drops a second copy.
+    const suffix = `/${page.index}/of/${batch.pages.length}/${batch.id}${batch.abandons ? `/not/${batch.abandons}` : ""}`;
+    if (numbered !== undefined) fields.set("key", fields.get("key") + suffix);
+    // S3 metadata must be ASCII, and half a surrogate pair cannot be encoded.
+    const name = Array.from(content.name).slice(-150).join("");
+    fields.set("x-amz-meta-name", encodeURIComponent(name));
+    // CORS blocks following S3's redirect to our origin, so the script navigates by itself.
+    fields.set("success_action_redirect", "");
 
-      const request = new XMLHttpRequest();
-      let stallTimer;
-      const restartStallTimer = () => {
-        clearTimeout(stallTimer);
-        stallTimer = setTimeout(() => request.abort(), maxStallMs);
-      };
-
-      bar.value = 0;
-      status.textContent = text;
-      request.upload.addEventListener("progress", ({ lengthComputable, loaded, total }) => {
-        restartStallTimer();
-        if (!lengthComputable) return;
-        const percent = Math.floor((100 * loaded) / total);
+    unanswered = `${batch.id}.${page.index}`;
+    return post(form.action, fields, {
+      onSilence: () => offerRetry(silent),
+      onProgress: (percent) => {
         // Announce progress to screen readers in steps of 25% only.
         if (Math.floor(percent / 25) > Math.floor(bar.value / 25)) status.textContent = `${text} ${percent} %`;
         bar.value = percent;
-      });
-      request.addEventListener("loadend", () => {
-        clearTimeout(stallTimer);
-        resolve(request.status);
-      });
-      request.open("POST", form.action);
-      request.send(fields);
-      restartStallTimer();
+      },
     });
-
-  // The presigned POST can expire after an hour. Fetching the page again yields a new one.
-  const renewSignature = () => {
-    const controller = new AbortController();
-    setTimeout(() => controller.abort(), maxStallMs);
-    return renewHiddenFields(input, fetch(location.href, { signal: controller.signal }));
   };
 
-  // Resolves like `send`.
-  const sendSigned = async (file, text) => {
-    const code = await send(file, text);
-    // A new signature starts a new batch, which could replace the files that were already sent.
-    const isRenewed = code === 403 && sent.size === 0 && (await renewSignature());
-    return isRenewed ? send(file, text) : code;
+  // Fetching the page again yields a new presigned POST.
+  const renewSignature = async () => {
+    const url = new URL(location.href);
+    // A page that waits for an upload has no forms.
+    url.searchParams.delete("look");
+    url.searchParams.set("renew", "");
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), maxStallMs);
+    const isRenewed = await renewHiddenFields(input, fetch(url, { signal: controller.signal }));
+    if (isRenewed) renewAtMs = Date.now() + maxFormAgeMs;
+    return isRenewed;
+  };
+
+  // Resolves like `post`. An earlier attempt may arrive while the form is renewed.
+  const sendSigned = async (page, content, text) => {
+    const sendUnlessSent = () => (page.isSent ? "overtaken" : send(page, content, text));
+    const isOld = Date.now() >= renewAtMs;
+    if (isOld) await renewSignature();
+    const outcome = await sendUnlessSent();
+    if (outcome === "failed") renewAtMs = 0;
+    return outcome === "expired" && !isOld && (await renewSignature()) ? sendUnlessSent() : outcome;
   };
 
   // Photos shrink while earlier ones are sent, but one at a time: decoded, each is very large.
   const startPreparing = (files) => {
     let queue = Promise.resolve();
     for (const file of files) {
-      if (!prepared.has(file))
-        prepared.set(
-          file,
-          queue.then(() => prepareFile(file, Number(largest))),
-        );
-      queue = prepared.get(file);
+      queue = queue.then(() => prepareFile(file, Number(largest)));
+      prepared.set(file, queue);
     }
   };
 
@@ -232,77 +296,101 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   const showOutcome = () => {
     status.textContent = uploaded;
-    const next = new URL(form.elements.success_action_redirect.value);
-    if (sent.size > 1) next.searchParams.set("count", sent.size);
+    const next = new URL(batch.returnTo);
+    if (batch.pages.length > 1) next.searchParams.set("count", batch.pages.length);
+    batch = undefined;
+    isLeaving = true;
     input.value = "";
     setBusy(false);
     location.assign(next);
+  };
+
+  const sendBatch = async () => {
+    const { pages } = batch;
+    for (const page of pages.filter(({ isSent }) => !isSent)) {
+      const count = pages.length > 1 ? ` (${page.index + 1}/${pages.length})` : "";
+      showProgress(uploading + count);
+      const upload = await prepared.get(page.file);
+      if (!upload) return refuse(withUnsentNames(pages.length > 1 ? `${page.file.name}: ${unreadable}` : unreadable));
+
+      const text = (upload.isNotShrunk ? `${notShrunk} ` : "") + uploading + count;
+      status.textContent = text;
+      const outcome = await sendSigned(page, upload.content, text);
+      if (outcome === "overtaken" || page.isSent) return;
+      if (outcome !== "sent") return offerRetry(form.dataset[outcome]);
+      page.isSent = true;
+      unanswered = undefined;
+      dropRequests();
+    }
+    showOutcome();
+  };
+
+  // Choosing files of an interrupted batch again continues it, so that its other pages are not forgotten.
+  const adoptFiles = (files) => {
+    const places = files.map((file) => batch?.pages.find((page) => isSameFile(page.file, file)));
+    if (!places.includes(undefined) && new Set(places).size === files.length) {
+      places.forEach((page, index) => (page.file = files[index]));
+      return;
+    }
+    const pages = files.map((file, index) => ({ file, index, isSent: false }));
+    // A renewed form would count the pages that have arrived as older files.
+    batch = { id: createBatchId(), pages, abandons: unanswered, returnTo: form.elements.success_action_redirect.value };
   };
 
   const sendChosen = async () => {
     // Pickers report files in no fixed order. Cameras and scanners number theirs.
     const files = Array.from(input.files).sort((a, b) => a.name.localeCompare(b.name, "vi", { numeric: true }));
     if (files.length === 0) return;
-    const withFileName = (file, text) => (files.length > 1 ? `${file.name}: ${text}` : text);
     if (files.length > Number(maxFiles)) return refuse(tooMany);
 
-    bar.value = 0;
-    form.append(bar);
-    showStatus(uploading);
-    setBusy(true);
+    isLeaving = false;
+    dropRequests();
+    showProgress(uploading);
     startPreparing(files);
     await saveMeritLine();
     const oversized = await findOversized(files);
-    if (oversized) return refuse(withFileName(oversized, tooLarge));
+    if (oversized) return refuse(files.length > 1 ? `${oversized.name}: ${tooLarge}` : tooLarge);
 
-    for (const file of files.filter((one) => !sent.has(one))) {
-      const upload = await prepared.get(file);
-      if (!upload) return refuse(withFileName(file, unreadable));
-      const note = upload.isNotShrunk ? `${notShrunk} ` : "";
-      const count = files.length > 1 ? ` (${files.indexOf(file) + 1}/${files.length})` : "";
-      const code = await sendSigned(upload.content, note + uploading + count);
-      if (code === 0 || code >= 400) return offerRetry(withFileName(file, code === 403 ? expired : failed));
-      sent.add(file);
-    }
-    showOutcome();
+    adoptFiles(files);
+    await sendBatch();
   };
 
   const restorePlainForm = () => {
     isPlain = true;
     for (const node of [bar, status, labelEnd]) node.remove();
-    button.hidden = false;
+    Object.assign(button, { hidden: false, textContent: plainLabel, formNoValidate: false });
     button.after(unsent);
     input.multiple = false;
     // S3 takes one file per request.
-    if (input.files.length > 1) refuse(failed);
+    if (input.files.length > 1) refuse(form.dataset.rejected);
     setBusy(false);
   };
 
-  const trySending = async () => {
+  const trySending = async (sendFiles) => {
     try {
-      if (!isPlain) await sendChosen();
+      if (!isPlain) await sendFiles();
     } catch (error) {
       restorePlainForm();
       throw error;
     }
   };
 
-  input.addEventListener("change", trySending);
+  input.addEventListener("change", () => trySending(sendChosen));
   form.addEventListener("submit", (event) => {
     if (isPlain) return;
     event.preventDefault();
-    void trySending();
+    if (batch) void trySending(sendBatch);
   });
   addEventListener("beforeunload", (event) => {
-    if (!isPlain && input.files.length > 0) event.preventDefault();
+    if (!isPlain && !isLeaving && (batch || input.files.length > 0)) event.preventDefault();
   });
   // The form changes last, so that a failure above leaves it as it was.
   form.querySelector("label > .hidden").append(labelEnd);
   input.multiple = maxFiles !== undefined;
-  button.hidden = true;
+  Object.assign(button, { hidden: true, textContent: retry, formNoValidate: true });
   unsent.remove();
   // On a slow connection a file can be chosen before this script has loaded.
-  void trySending();
+  void trySending(sendChosen);
 });
 
 /** Lets files be dropped onto a row of the checklist, as if they had been chosen with its button. */
@@ -338,7 +426,9 @@ const acceptDrops = (hint) => {
 
 /** Finds what a page says about the upload that led to it. The checklist marks that itself. */
 const findOutcome = (slot) => {
-  const notice = document.querySelector("[autofocus]") ?? document.querySelector("[data-pending]")?.closest(".notice");
+  const notice =
+    document.querySelector("[autofocus]") ??
+    document.querySelector("[data-pending], [data-unfinished]")?.closest(".notice");
   if (notice) return notice;
   // Other pages list a document's refusals and files above its form.
   const shown = [...document.querySelectorAll("main :is(.notice, .file, [name=success_action_redirect])")];

@@ -73,8 +73,11 @@ export const uiMessages = defineMessages({
     uploadDiscard: "Bỏ tệp đã chọn",
     uploading: "Đang tải lên",
     uploaded: "Đã tải lên, đang kiểm tra",
-    uploadFailed:
-      "Chưa tải lên được. Nếu tệp trống hoặc lớn hơn 20 MB, hãy chọn tệp khác; nếu không, kiểm tra mạng rồi gửi lại. Chỗ đã nhập vẫn còn.",
+    uploadFailed: "Chưa tải lên được. Hãy kiểm tra mạng rồi bấm “Gửi lại”. Chỗ đã nhập vẫn còn.",
+    uploadRejected: "Chưa tải lên được. Nếu tệp trống hoặc lớn hơn 20 MB, hãy chọn tệp khác; nếu không, hãy gửi lại.",
+    uploadSilent: "Mạng chậm, chưa biết tệp đã tới nơi chưa. Ông/bà có thể chờ thêm, hoặc bấm “Gửi lại”.",
+    uploadNotSent: "Các tệp chưa tới nơi:",
+    uploadRetry: "Gửi lại",
     uploadMayExpire:
       "Nếu trang này đã mở hơn một giờ, hãy tải lại trước khi gửi tệp. Nếu gửi xong mà gặp dòng báo lỗi tiếng Anh có chữ “expired”, tệp chưa được gửi: hãy quay lại, tải lại trang rồi gửi lại.",
     uploadUnreadable:
@@ -153,8 +156,12 @@ export const uiMessages = defineMessages({
     uploadDiscard: "Discard the chosen file",
     uploading: "Uploading",
     uploaded: "Uploaded, being checked",
-    uploadFailed:
-      "The upload failed. If the file is empty or larger than 20 MB, choose another; otherwise check your connection and try again. What you entered has been kept.",
+    uploadFailed: "The upload failed. Check your connection, then press “Send again”. What you entered has been kept.",
+    uploadRejected:
+      "The upload failed. If the file is empty or larger than 20 MB, choose another; otherwise send it again.",
+    uploadSilent: "The connection is slow, and the file may still arrive. You can wait, or press “Send again”.",
+    uploadNotSent: "These files have not arrived:",
+    uploadRetry: "Send again",
     uploadMayExpire:
       "If this page has been open for over an hour, reload it before sending a file. An error with the word “expired” means that the file was not sent: go back, reload and send it again.",
     uploadUnreadable:

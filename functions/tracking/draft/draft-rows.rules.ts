@@ -100,8 +100,8 @@ export function findNextRow({ listed }: DraftRows): DraftRow | undefined {
 function needsWork(row: DraftRow): boolean {
   if (row.kind === "text") return row.state === "fix";
   if (row.kind !== "slot") return false;
-  const { required, filled, state } = row.entry;
-  return state === "fix" || (required && !filled && state !== "asked");
+  const { required, filled, state, unfinished } = row.entry;
+  return state === "fix" || unfinished !== undefined || (required && !filled && state !== "asked");
 }
 
 /** Counts the rows that are complete. After a vote's return, the system cannot tell. */

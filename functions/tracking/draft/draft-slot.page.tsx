@@ -26,6 +26,8 @@ export type DraftDocumentsProps = NominationView & {
   readonly forms: readonly SlotUploadForm[];
   readonly uploadStatus: UploadStatus;
   readonly received: readonly DossierFile[];
+  /** The script asks for the page in the middle of an upload, to renew its form. */
+  readonly isRenewal: boolean;
   readonly openSlot: Slot | undefined;
   readonly reuseOffers: readonly ReuseOffer[];
 };
@@ -51,18 +53,24 @@ export function DraftSlot(props: Props) {
         <p class="hint">{whole.upload(nameScannedPapers(nomination.award, isScored, language))}</p>
       )}
       {entry.isCovered && <p class="hint">{whole.covered}</p>}
-      <SlotFiles uploadUrl={uploadUrl} entry={entry} forms={selectForms(props)} received={received} />
+      <SlotFiles
+        uploadUrl={uploadUrl}
+        entry={entry}
+        forms={selectForms(props)}
+        received={received}
+        isChecking={state === "checking"}
+      />
       {offer && !props.uploadStatus.refresh && <ReuseForm nomination={nomination} offer={offer} />}
       {byScale ? <Points {...props} /> : <WaysToFill {...props} />}
     </SlotRow>
   );
 }
 
-function selectForms({ entry, state, forms, uploadStatus }: Props): SlotUploadForm[] | undefined {
+function selectForms({ entry, state, forms, uploadStatus, isRenewal }: Props): SlotUploadForm[] | undefined {
   // The page reloads itself just after an upload, which would lose a chosen file.
   if (uploadStatus.refresh || entry.byScale || entry.files[0]?.confirmed) return undefined;
-  // A second replacement would discard the first page of the new version.
-  const mayReplace = state !== "checking";
+  // Without script, a second replacement would discard the first page of the new version.
+  const mayReplace = state !== "checking" || isRenewal;
   return forms.filter(({ slot, replaces }) => slot === entry.slot && (mayReplace || replaces !== "all"));
 }
 

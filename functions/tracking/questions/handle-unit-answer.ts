@@ -1,6 +1,11 @@
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
-import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
-import { remainingSlotCapacity } from "#functions/nominations/documents/pages.rules.ts";
+import {
+  hasUnsettledUploads,
+  isBasicEdit,
+  parseBasicEdit,
+  uploadReturnQuery,
+} from "#functions/nominations/documents/files.rules.ts";
+import { remainingSlotCapacity } from "#functions/nominations/documents/pages/limits.rules.ts";
 import {
   discardUpload,
   loadUnrecordedUploads,
@@ -48,10 +53,9 @@ export async function handleUnitAnswer(
   const to = Number(form.get("to") ?? query.get("to"));
   await discardUpload(deps, id, form);
   const files = await deps.nominations.listAnswerFiles(id, to);
-  if (!form.has("remove")) return saveAnswer(deps, request, nomination, speaker, { to, files });
+  if (!isBasicEdit(form)) return saveAnswer(deps, request, nomination, speaker, { to, files });
 
-  const file = files.find((one) => one.id === form.get("remove"));
-  if (file) await deps.nominations.changeAnswerFiles(id, to, () => [{ ...file, removed: true }]);
+  await deps.nominations.changeAnswerFiles(id, to, (latest) => parseBasicEdit(form, latest)?.changed ?? []);
   return seeOther(pagePathname(pageContext));
 }
 
@@ -72,7 +76,7 @@ async function saveAnswer(
   const { id } = nomination;
   const attached = currentFiles(files);
   const posted = unitAnswerForm(pageContext.language, to, attached).parse(form);
-  if (await hasPendingUpload(deps, id, { to, files }))
+  if (await awaitsUploads(deps, id, { to, files }))
     return showQuestions(deps, request, nomination, { refused: { to, form: { ...posted, errors: [] } } }, 409);
 
   const answer = posted.values?.[answerFieldName(to)];
@@ -91,15 +95,15 @@ async function saveAnswer(
   return seeOther(`${pagePathname(pageContext)}?said=answered`);
 }
 
-async function hasPendingUpload(deps: AnswerDeps, id: Nomination["id"], { to, files }: AnswerDraft): Promise<boolean> {
+async function awaitsUploads(deps: AnswerDeps, id: Nomination["id"], { to, files }: AnswerDraft): Promise<boolean> {
   const question = (await loadQuestions(deps, id))[to - 1];
-  const { pending } = await loadUnrecordedUploads(deps, {
+  const uploads = await loadUnrecordedUploads(deps, {
     ownerId: id,
     question: to,
     files,
     isOpen: !question?.answer,
   });
-  return pending.length > 0;
+  return hasUnsettledUploads(uploads);
 }
 
 async function showQuestions(

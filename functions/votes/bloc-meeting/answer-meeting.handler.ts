@@ -1,7 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
-import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
+import {
+  hasUnsettledUploads,
+  isBasicEdit,
+  parseBasicEdit,
+  uploadReturnQuery,
+} from "#functions/nominations/documents/files.rules.ts";
 import {
   discardUpload,
   loadUnrecordedUploads,
@@ -98,7 +103,7 @@ async function answerPost(deps: MeetingDeps, context: Context): Promise<Reply> {
     throw new Forbidden(`The viewer may not change meeting ${meeting.id}`);
   }
 
-  const result = isOrganiser && request.form.has("remove") ? await removeFile(deps, context) : await act(deps, context);
+  const result = isOrganiser && isBasicEdit(request.form) ? await editFiles(deps, context) : await act(deps, context);
   const isRefusal = !("entries" in result);
   if (isRefusal) return result;
 
@@ -138,12 +143,10 @@ async function loadContext(deps: MeetingDeps, request: SignedInRequest<{ id: str
   return { request, meeting, season, bloc, files, mayConfirm };
 }
 
-async function removeFile(deps: MeetingDeps, { request, meeting, files }: Context): Promise<BlocMeeting> {
+async function editFiles(deps: MeetingDeps, { request, meeting, files }: Context): Promise<BlocMeeting> {
   await discardUpload(deps, meeting.id, request.form);
-  const file = files.find(({ id, removed }) => id === request.form.get("remove") && !removed);
-  return file && meeting.state === "draft"
-    ? deps.sessions.saveMeeting(meeting, { files: [{ ...file, removed: true }] })
-    : meeting;
+  const edit = parseBasicEdit(request.form, files);
+  return edit && meeting.state === "draft" ? deps.sessions.saveMeeting(meeting, { files: edit.changed }) : meeting;
 }
 
 /** Returns the record as saved, or the page that says why it was not. */
@@ -206,7 +209,7 @@ async function send(deps: MeetingDeps, context: Context, sent: ActedBy): Promise
   const authorIds = [...new Set([...meeting.authorIds, sent.personId])];
 
   const uploads = await loadUnrecordedUploads(deps, { ownerId: meeting.id, files, isOpen: true });
-  if (uploads.pending.length > 0) return show(deps, context, {}, 409);
+  if (hasUnsettledUploads(uploads)) return show(deps, context, {}, 409);
   if (currentFiles(files).length === 0) return refuse("minutes");
   if (!(await hasConfirmer(deps, bloc, authorIds))) return refuse(noConfirmerIn(bloc));
 

@@ -1,14 +1,13 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { changeSignedMinutes } from "#functions/nominations/documents/change-signed-minutes.ts";
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
-import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
+import { parseBasicEdit, uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
-import type { DossierFile } from "#schemas/files/dossier.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadManagedSession } from "../session/find-session.ts";
@@ -24,7 +23,7 @@ const dependencies = [
 
 /**
  * Shows an announced session's signed minutes to those who run it, with the form that uploads them. Opens a page
- * (`?file=`) or removes one (`remove`).
+ * (`?file=`) or edits them (`remove`, `finish`).
  */
 export async function collectSignedMinutes(
   deps: DepsFrom<typeof dependencies>,
@@ -38,7 +37,7 @@ export async function collectSignedMinutes(
   const ownerId = minutesUploadOwner(id);
   if (method === "POST") {
     await discardUpload(deps, ownerId, form);
-    await changeSignedMinutes(deps, id, (files) => markRemoved(files, form.get("remove")));
+    await changeSignedMinutes(deps, id, (files) => parseBasicEdit(form, files)?.changed ?? []);
     return seeOther(path);
   }
 
@@ -56,11 +55,6 @@ export async function collectSignedMinutes(
     uploadStatus: await loadUploadStatus(deps, { pageContext, query }, { ownerId, files, isOpen: true }),
     uploadForm: await deps.files.createUploadForm(id, "minutes", returnTo),
   });
-}
-
-/** Returns only the file that changes, if any. */
-function markRemoved(files: readonly DossierFile[], fileId: string | null): DossierFile[] {
-  return files.filter(({ id, removed }) => id === fileId && !removed).map((file) => ({ ...file, removed: true }));
 }
 
 export const handler = page({

@@ -284,6 +284,7 @@ const unitActivityKinds: readonly EventKind[] = [
   "file-removed",
   "file-moved",
   "file-turned",
+  "file-finished",
   "writer-changed",
   "scored",
   "question-answered",

@@ -23,12 +23,14 @@ async function openChecklist(page: Page) {
   await page.clock.install({ time: 0 });
   await page.goto(`/nominations/${stage.nominations.draft}/files`);
   await page.getByText("Giấy tờ khác, nếu có").click();
-  await page.clock.pauseAt(3_600_000);
+  await page.clock.pauseAt(600_000);
 }
 
 /** No test here lets a file reach the dossier, which other tests share. */
 const chooseFile = (page: Page, bytes = 1) =>
   page.locator(fileInput).setInputFiles({ name: "anh.png", mimeType: "image/png", buffer: Buffer.alloc(bytes) });
+
+const renewal = /[?&]renew=/;
 
 const isUpload = (request: { method: () => string }) => request.method() === "POST";
 
@@ -56,12 +58,61 @@ it("offers to send again if the renewal of an expired form stalls", async () => 
   await page.route(stage.store, (route) =>
     route.fulfill({ status: 403, headers: { "access-control-allow-origin": "*" } }),
   );
-  await page.route(page.url(), () => undefined);
-  await Promise.all([page.waitForRequest(page.url()), chooseFile(page)]);
+  await page.route(renewal, () => undefined);
+  await Promise.all([page.waitForRequest(renewal), chooseFile(page)]);
 
   await page.clock.runFor(60_000);
   await page.locator(retryButton).waitFor();
   expect(await page.locator(fileInput).isEnabled()).toBe(true);
+});
+
+it("renews a form whose credentials have ended, and one that is an hour old", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await openChecklist(page);
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(renewal.test(request.url()) ? "renew" : request.method()));
+  await page.route(stage.store, (route) =>
+    route.fulfill({
+      status: 400,
+      headers: { "access-control-allow-origin": "*" },
+      body: "<Error><Code>ExpiredToken</Code></Error>",
+    }),
+  );
+  await chooseFile(page);
+  await page.locator(retryButton).waitFor();
+  expect(requests.splice(0).filter((kind) => kind !== "GET")).toEqual(["POST", "renew", "POST"]);
+
+  await page.clock.fastForward(3_600_000);
+  await Promise.all([page.waitForRequest(isUpload), page.locator(retryButton).click()]);
+  expect(requests.filter((kind) => kind !== "GET")).toEqual(["renew", "POST"]);
+});
+
+it("only offers a retry when the line is silent after the last byte, and goes on when the answer comes", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await openChecklist(page);
+  const answer = Promise.withResolvers<undefined>();
+  await page.route(stage.store, async (route) => {
+    await answer.promise;
+    await route.fulfill({ status: 204, headers: { "access-control-allow-origin": "*" } });
+  });
+  // A routed request reports no progress. A proxy makes it report the last byte at once.
+  await page.evaluate(`{
+    const { send } = XMLHttpRequest.prototype;
+    XMLHttpRequest.prototype.send = function (body) {
+      send.call(this, body);
+      const written = new ProgressEvent("progress", { lengthComputable: true, loaded: 1, total: 1 });
+      queueMicrotask(() => this.upload.dispatchEvent(written));
+    };
+  }`);
+  await Promise.all([page.waitForRequest(isUpload), chooseFile(page)]);
+
+  await page.clock.runFor(60_000);
+  await page.getByText("chưa biết tệp đã tới nơi chưa").waitFor();
+  expect(await page.locator(retryButton).textContent()).toBe("Gửi lại");
+  answer.resolve(undefined);
+  await page.waitForURL(/sent=evidence/);
 });
 
 it("lets a slow upload that moves go on for more than ten minutes", async () => {

@@ -97,6 +97,34 @@ it("uploads several pages in name order, even after the presigned form expired, 
   expect(behind).toBe("rgb(255, 255, 255)");
 });
 
+it("keeps the old pages while a replacement is cut, and finishes it when one of its files is chosen again", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  const listPages = () => page.locator("#tax-confirmation .file-what > a").allTextContents();
+  const photos = [1, 2, 3].map((number) => ({
+    name: `moi-${number}.png`,
+    mimeType: "image/png",
+    buffer: makePng(number, 30),
+  }));
+  await page.goto(`${files}?replace=tax-confirmation`);
+  const old = await listPages();
+  let uploads = 0;
+  await page.route(stage.store, (route) => ((uploads += 1) === 2 ? route.abort() : route.continue()));
+  await page.locator("#tax-confirmation-all-file").setInputFiles(photos);
+  await page.getByText("Các tệp chưa tới nơi: moi-2.png, moi-3.png.").waitFor();
+
+  const reloaded = await page.context().newPage();
+  await reloaded.goto(files);
+  await reloaded.locator("[data-unfinished]").waitFor();
+  expect(await reloaded.locator("#tax-confirmation .file-what > a").allTextContents()).toEqual(old);
+  expect(await reloaded.locator("#tax-confirmation .tag").textContent()).toBe("Còn thiếu");
+  expect(await findPageProblems(reloaded)).toEqual([]);
+
+  await page.locator("#tax-confirmation-all-file").setInputFiles(photos[1]!);
+  await page.locator(".notice.done").waitFor();
+  expect(await listPages()).toEqual(["moi-1.png", "moi-2.png", "moi-3.png"]);
+});
+
 it("reports a lost connection and allows a retry", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;

@@ -203,6 +203,14 @@ describe("a presigned POST is rejected and stores nothing when", () => {
     await expectEmpty(store);
   });
 
+  it("the credentials of the function that signed it have ended, although its policy has not", async () => {
+    const store = await startTestStore();
+    const form = await createUploadForm(store.client("Uploader"), { Expires: 86_400 });
+    store.advance(13 * 3_600_000);
+    expect(await submitForm(form)).toMatchObject({ status: 400, code: "ExpiredToken" });
+    await expectEmpty(store);
+  });
+
   it("its signed policy is invalid", async () => {
     const store = await startTestStore();
     const form = await createUploadForm(store.client(), {

@@ -5,6 +5,8 @@ import type { PageRequest } from "#functions/serving/page.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { parseUploadKey } from "#schemas/files/upload-key.ts";
 import { planRefresh, type RecordedFile, type UploadStatus } from "../files.rules.ts";
+import { isRepeatedUpload } from "../pages/batches.rules.ts";
+import { listUnfinishedPapers } from "../pages/unfinished.rules.ts";
 
 type InboxDeps = Pick<Deps, "uploadInbox">;
 
@@ -23,7 +25,9 @@ type UploadOwner = {
 export async function loadUnrecordedUploads(
   { uploadInbox }: InboxDeps,
   { ownerId, question, files, isOpen }: UploadOwner,
-): Promise<Pick<UploadStatus, "late" | "pending">> {
+): Promise<Omit<UploadStatus, "refresh">> {
+  const takesFilesIn = (slot: Slot | undefined) => isOpen === true || isOpen === slot;
+  const documents = files.filter((file) => "nominationId" in file);
   const recordedIds = new Set(files.map(({ id }) => id));
   const unrecorded = (await uploadInbox.list(ownerId)).filter(
     ({ id, key }) => !recordedIds.has(id) && parseUploadKey(key)?.question === question,
@@ -32,9 +36,12 @@ export async function loadUnrecordedUploads(
     unrecorded.map(async (upload) => {
       const dropped = await uploadInbox.findDropped(upload.id);
       if (dropped?.reason === "removed") return [];
-      const slot = parseUploadKey(upload.key)?.slot;
+      const target = parseUploadKey(upload.key);
+      const slot = target?.slot;
+      const isPending = !dropped && takesFilesIn(slot);
+      // The other attempt to send this file is in the record.
+      if (!isPending && target && isRepeatedUpload(documents, target)) return [];
       const name = sanitiseFileName(await uploadInbox.readName(upload));
-      const isPending = !dropped && (isOpen === true || isOpen === slot);
       return [{ id: upload.id, name, slot, isPending }];
     }),
   );
@@ -42,6 +49,7 @@ export async function loadUnrecordedUploads(
   return {
     pending: uploads.filter(({ isPending }) => isPending),
     late: uploads.filter(({ isPending }) => !isPending),
+    unfinished: listUnfinishedPapers(documents).filter(({ slot }) => takesFilesIn(slot)),
   };
 }
 

@@ -12,7 +12,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { buildSlotEntries } from "../../dossier/checklist.rules.ts";
 import { currentFiles } from "../file-order.rules.ts";
 import { type NominationFilesUpdate, toFileEvent, type UnrecordedUpload } from "../files.rules.ts";
-import { insertIntoSlot } from "../pages.rules.ts";
+import { insertIntoSlot } from "../pages/pages.rules.ts";
 import { findReturnedPaper } from "./returned-papers.rules.ts";
 
 /** `files` includes the refused and removed ones. */
@@ -35,7 +35,7 @@ export type ReuseOffer = {
 export function lacksPaper({ nomination, files, pending }: Borrower, slot: ReusableSlot): boolean {
   const entry = buildSlotEntries(nomination, files).find((one) => one.slot === slot);
   const isBeingChecked = pending.some((upload) => upload.slot === slot);
-  return entry !== undefined && !entry.filled && entry.state !== "asked" && !isBeingChecked;
+  return entry !== undefined && !entry.filled && !entry.unfinished && entry.state !== "asked" && !isBeingChecked;
 }
 
 /** Returns the paper that a dossier may borrow from another. The page's button and its request both depend on this. */

@@ -16,6 +16,7 @@ import {
 } from "#schemas/submissions/submission-answer.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { uploadReturnQuery } from "../../documents/files.rules.ts";
+import { hasUnsettledUploads } from "../../documents/files.rules.ts";
 import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
 import { listEmployerIds, submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
@@ -112,7 +113,7 @@ async function recordAnswer(
     number: sameNumber.length > 0 && samePaper.length === 0 && messages.numberTaken,
     granted: answered && messages.answered(answered.name),
   });
-  if (uploadStatus.pending.length > 0) return showSettled(deps, request, settled, { form: checked }, 409);
+  if (hasUnsettledUploads(uploadStatus)) return showSettled(deps, request, settled, { form: checked }, 409);
 
   const scan = uploadsOfPart(files, "answer");
   const scanError = findScanError(scan, language);

@@ -24,6 +24,8 @@ type Props = {
   readonly submitLabel: string;
   /** Lets the script upload up to `max` files. S3 takes one per request, so plain HTML offers one. */
   readonly several?: { readonly max: number; readonly tooMany: string };
+  /** Takes one page of a document. As with `several`, the script numbers the upload, so that a repeat is dropped. */
+  readonly isPage?: boolean;
 };
 
 const defaultAccept =
@@ -42,6 +44,7 @@ export function UploadForm({
   form,
   submitLabel,
   several,
+  isPage = false,
 }: Props) {
   const { language } = usePageContext();
   const messages = uiMessages[language];
@@ -57,6 +60,11 @@ export function UploadForm({
       data-uploading={messages.uploading}
       data-uploaded={messages.uploaded}
       data-failed={messages.uploadFailed}
+      data-rejected={messages.uploadRejected}
+      data-silent={messages.uploadSilent}
+      data-not-sent={messages.uploadNotSent}
+      data-retry={messages.uploadRetry}
+      data-numbered={several || isPage ? "" : undefined}
       data-expired={messages.uploadExpired}
       data-unreadable={messages.uploadUnreadable}
       data-max-files={several?.max}

@@ -6,6 +6,7 @@ const statuses = {
   BadDigest: 400,
   EntityTooLarge: 400,
   EntityTooSmall: 400,
+  ExpiredToken: 400,
   IncompleteBody: 400,
   IncorrectNumberOfFilesInPostRequest: 400,
   InternalError: 500,

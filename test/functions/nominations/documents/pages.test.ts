@@ -5,7 +5,7 @@ import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { insertIntoSlot } from "#functions/nominations/documents/pages.rules.ts";
+import { insertIntoSlot } from "#functions/nominations/documents/pages/pages.rules.ts";
 import { hashDossier, buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
@@ -21,8 +21,8 @@ type Upload = {
   readonly bytes?: Uint8Array;
 };
 
-const setUpDossier = async () => {
-  const routes = await officerRoutes();
+const setUpDossier = async (...draft: Parameters<typeof officerRoutes>) => {
+  const routes = await officerRoutes(...draft);
   const { nominations } = routes;
   const store = filesInMemory();
   const check = checkFile.bind(undefined, {
@@ -167,6 +167,40 @@ describe("a document of several pages", () => {
     expect((await ask("files")).alerts.join()).toMatch(/20 tệp cho một giấy.*Hồ sơ đã đủ 40 tệp/s);
     expect(await upload("new.png", { suffix: `/replace/${(await pages())[0]!.id}` })).toBe("accepted");
     expect(await pages()).toHaveLength(40);
+  });
+});
+
+describe("a paper whose upload was cut", () => {
+  const firstOf = (size: number) => `/0/of/${size}/${anId("f", 7)}`;
+
+  it.each(["minutes", "evidence"])("blocks submission until it is called complete, in the slot %s", async (slot) => {
+    const { fill, upload, ask, read, pages, nominations } = await setUpDossier({ achievements: "Tăng 20 %" });
+    await fill(id, "submission-letter", "achievement-report", "score-sheet", "tax-confirmation");
+    if (slot !== "minutes") await fill(id, "minutes");
+    await upload("1.png", { slot, suffix: firstOf(3) });
+    const submit = async () => ask("submit", { form: { seen: String((await read()).version) } });
+
+    expect((await ask("files")).text).toMatch(/còn thiếu 2 tệp.*Mới nhận 1 trong 3 tệp/s);
+    expect([(await submit()).status, (await read()).state]).toEqual([422, "draft"]);
+
+    const finish = (await pages()).find(({ name }) => name === "1.png")!.id;
+    await ask("files", { form: { finish } });
+    await ask("files", { form: { finish } });
+    expect((await nominations.listEvents(id)).filter(({ kind }) => kind === "file-finished")).toHaveLength(1);
+    expect([(await submit()).status, (await read()).state]).toEqual([303, "in-stage"]);
+  });
+
+  it("keeps the old pages, and offers to stay with them", async () => {
+    const { withPages, upload, names, ask } = await setUpDossier();
+    await withPages("1.png", "2.png", "3.png");
+    await upload("new.png", { suffix: `/replace/all${firstOf(3)}` });
+    const page = await ask("files");
+    expect(await names()).toEqual(["1.png", "2.png", "3.png"]);
+    expect(page.buttons).toContain("Giữ bản cũ, bỏ bản mới");
+
+    await ask("files", { form: { finish: page.hidden("finish"), keep: "old" } });
+    expect(await names()).toEqual(["1.png", "2.png", "3.png"]);
+    expect((await ask("files")).text).not.toContain("new.png");
   });
 });
 

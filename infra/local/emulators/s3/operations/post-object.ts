@@ -1,9 +1,9 @@
-import type { Access } from "../../../access.ts";
+import { type Access, type Caller, operator } from "../../../access.ts";
 import { expandFilename, parseMultipartForm } from "../multipart-form.ts";
 import { S3Error } from "../s3-error.ts";
 import { requireKeyLength } from "../s3-request.ts";
 import { type S3Response, xmlResponse, xmlDocument } from "../s3-response.ts";
-import { verifyFormSigner } from "../signature.ts";
+import { parseSigningTime, verifyFormSigner } from "../signature.ts";
 import { parseClientChecksum, type StagedUpload, verifyChecksum, verifyMd5 } from "../storage/object-files.ts";
 import { resolveObjectLock, requireHeaderText, parseObjectProperties } from "../storage/object-properties.ts";
 import type { StoredVersion } from "../storage/version-index.ts";
@@ -24,6 +24,7 @@ export async function postObject({ request, access, buckets, store, now }: PostC
   const form = await parseMultipartForm(request.body, request.headers.get("content-type") ?? "");
   const fields = expandFilename(form);
   const caller = verifyFormSigner(fields, access);
+  requireLiveCredentials(caller, fields, now());
   const policy = parsePostPolicy(fields.get("policy") ?? "");
   const key = requireKey(fields);
   requireMatchingBucket(fields, request.bucket);
@@ -49,6 +50,19 @@ export async function postObject({ request, access, buckets, store, now }: PostC
   const properties = { ...written, ...lock, algorithm: checksum?.algorithm ?? "crc32" } as const;
   const record = store.commit({ bucket, key, properties, guard: () => undefined }, staged);
   return successResponse(fields, record, request.headers.get("host") ?? "");
+}
+
+/** The longest session of a role. On AWS, a function's credentials may end much sooner. */
+const credentialsLifetimeMs = 12 * 3_600_000;
+
+/**
+ * A function signs with temporary credentials, and its form ends with them, whatever its policy says.
+ * https://docs.aws.amazon.com/AmazonS3/latest/API/API_Error.html
+ */
+function requireLiveCredentials(caller: Caller, fields: ReadonlyMap<string, string>, nowMs: number): void {
+  const signedAtMs = parseSigningTime(fields.get("x-amz-date") ?? "") ?? nowMs;
+  if (caller.name !== operator && nowMs > signedAtMs + credentialsLifetimeMs)
+    throw new S3Error("ExpiredToken", "The provided token has expired.");
 }
 
 function requireKey(fields: ReadonlyMap<string, string>) {

@@ -1,0 +1,76 @@
+/*
+ * A batch is the files that were chosen together. Each travels by itself, so any may be missing, come twice, or come
+ * after a later batch. Their checks end in any order too.
+ */
+
+import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
+import type { Instant } from "#schemas/primitives.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+
+type Batch = NonNullable<DossierFile["batch"]>;
+
+export const isSameBatch = (a: DossierFile, b: DossierFile): boolean =>
+  a.batch !== undefined && a.batch.formId === b.batch?.formId;
+
+/** `sentAt` is cut to the second, so the rest of that second does not count as later. */
+export const wasSentBefore = ({ batch }: DossierFile, at: Instant | undefined): boolean =>
+  batch?.sentAt !== undefined && at !== undefined && addSeconds(batch.sentAt, 1) <= at;
+
+/** Within one second, the order of the checks decides. */
+export const isEarlier = (a: DossierFile, b: DossierFile): boolean =>
+  wasSentBefore(a, b.batch?.sentAt) || (!wasSentBefore(b, a.batch?.sentAt) && a.receivedAt < b.receivedAt);
+
+/** Returns the index at which a checked file stands among the pages as they were sent. */
+export function findPlaceInSentOrder(pages: readonly DossierFile[], file: DossierFile): number {
+  const indexOf = ({ batch }: DossierFile) => batch?.index ?? 0;
+  const next = pages.findIndex((page) => isSameBatch(page, file) && indexOf(page) > indexOf(file));
+  if (next >= 0) return next;
+
+  const previous = pages.findLastIndex((page) => isSameBatch(page, file) && indexOf(page) < indexOf(file));
+  if (previous >= 0) return previous + 1;
+  return pages.findLastIndex((page) => !wasSentBefore(file, page.batch?.sentAt)) + 1;
+}
+
+/** Whether another attempt to send this very upload has been recorded, even if it was removed since. */
+export const isRepeatedUpload = (files: readonly Pick<DossierFile, "batch">[], upload: Batch): boolean =>
+  upload.size !== undefined &&
+  files.some(({ batch }) => batch?.formId === upload.formId && batch.index === upload.index);
+
+/** Whether a file came too late to be a page: it is a second copy, or its sender has moved on from it. */
+export function isObsolete(files: readonly DossierFile[], file: DossierFile): boolean {
+  const { batch } = file;
+  if (batch?.size === undefined) return false;
+
+  const inSlot = files.filter(({ slot }) => slot === file.slot);
+  const wasAbandoned = inSlot.some(
+    (other) => other.batch?.abandons === `${batch.formId}.${batch.index}` && isEarlier(other, file),
+  );
+  if (wasAbandoned || isRepeatedUpload(inSlot, batch)) return true;
+
+  const accepted = inSlot.filter((other) => other.state === "accepted");
+  return file.state === "accepted" && isOfDiscardedVersion(accepted, file);
+}
+
+function isOfDiscardedVersion(accepted: readonly AcceptedFile[], file: AcceptedFile): boolean {
+  const siblings = accepted.filter((other) => isSameBatch(other, file));
+  if (siblings.some(({ held, removed }) => held && removed)) return true;
+  if (siblings.some(({ removed }) => !removed)) return false;
+
+  const replacements = accepted.filter(
+    (other) => other.batch?.replacesAll && !isSameBatch(other, file) && !(other.held && other.removed),
+  );
+  return replacements.some(
+    (other) =>
+      [file, ...siblings].some((page) => isEarlier(page, other)) &&
+      (siblings.length > 0 || !mayComplete(other, file, file.batch?.size)),
+  );
+}
+
+/**
+ * Whether a file may be one that is missing beside `page`, although it was sent to replace the whole document. A
+ * smaller batch of the same kind is taken for that, because otherwise it would start a shorter version.
+ */
+export function mayComplete(file: AcceptedFile, page: AcceptedFile, expected = 1): boolean {
+  const isPhoto = ({ mediaType }: AcceptedFile) => mediaType.startsWith("image/");
+  return (file.batch?.size ?? expected) < expected && isPhoto(file) === isPhoto(page);
+}
