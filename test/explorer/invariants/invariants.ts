@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Step } from "../moves/step.ts";
 import type { Change } from "../world/records.ts";
 import type { World } from "../world/world.ts";
+import { watchBegunTasks } from "./begun-tasks.ts";
 import { checkChosen } from "./chosen.ts";
 import { checkCounters } from "./counts.ts";
 import { verifyRecords, watchDocuments } from "./documents.ts";
@@ -57,6 +58,7 @@ export function watchInvariants(world: World) {
   const checkScores = watchScores(world);
   const checkDocuments = watchDocuments(world);
   const checkErrors = watchErrors(world);
+  const begunTasks = watchBegunTasks(world);
   const changedInStep = new Set<string>();
   const unverified = new Set<string>();
   const touched: string[] = [];
@@ -72,6 +74,7 @@ export function watchInvariants(world: World) {
         touched.push(...listNames(change));
         if (kind === "nomination" || kind === "session" || kind === "decision") changedInStep.add(after.id);
       }
+      begunTasks.note(changes);
       checkCounters(world);
       checkEndings(world, changes);
       checkChosen(world, changes);
@@ -99,6 +102,7 @@ export function watchInvariants(world: World) {
       changedInStep.clear();
       world.postedRoutes.clear();
       await checkUploads(world);
+      await begunTasks.check({ isRollCall: move === "roll-call", isDisturbance: disturbance !== undefined });
       if (move === "roll-call") {
         await verifyRecords(world, [...unverified, "seats"]);
         unverified.clear();

@@ -21,7 +21,7 @@ export async function checkHome(
     // A silent reviewer's colleagues may not open the dossier. They are asked to phone.
     if (!task.button && task.kind !== "silentReviewer")
       world.fail("tasks open", task.kind, `“${task.title}” has no button`);
-    // Only five emails an hour may be asked for, so these buttons are checked when the task is done.
+    // Only five emails an hour may be asked for, so `watchBegunTasks` presses these buttons.
     if (!task.button || sendsEmail(task)) continue;
     const page = await pressButton(browser, task.button);
     await checkTaskPage(world, browser, task, page);
@@ -41,7 +41,9 @@ export async function sweep({ host }: World) {
   await host.settled();
 }
 
-const isRefused = ({ status, route, path }: Page) => status >= 400 || (route === "/" && path.includes("gone"));
+const saysGone = ({ route, path }: Page) => route === "/" && path.includes("gone");
+
+const isRefused = (page: Page) => page.status >= 400 || saysGone(page);
 
 /** `page` is where the task's button led. */
 export async function checkTaskPage(world: World, browser: Browser, { kind, title }: Task, page: Page) {
@@ -50,7 +52,7 @@ export async function checkTaskPage(world: World, browser: Browser, { kind, titl
   const again = (await openHome(world, browser)).tasks.find((task) => task.kind === kind && task.title === title);
   if (!again?.button || !isRefused(await pressButton(browser, again.button))) return;
   world.fail(
-    "tasks open",
+    saysGone(page) ? "a task can be begun" : "tasks open",
     kind,
     `“${title}” of ${nameOf(world, browser)} leads to ${page.path}: ${page.status} “${summarise(page)}”`,
   );

@@ -1,3 +1,4 @@
+import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";
 import { closeBrowsers } from "#infra/scenarios/demo/browser.ts";
 import { submitNomination, uploadFiles } from "#infra/scenarios/demo/steps/nominate.ts";
 import { createSampleScan } from "#infra/scenarios/demo/steps/submission.ts";
@@ -26,6 +27,10 @@ export async function submitAtClosing(play: Play, unit: string): Promise<void> {
   const id = await nominate(play, { move: "nominate", ...nominee, season: season.id, isDraft: true });
   const officer = findPerson(world, `officer@${unit}`);
   if (id === undefined || !officer) return;
+  const readSubmitPage = async () =>
+    textOf((await (await world.browsers.signIn(officer))?.open(`/nominations/${id}/submit`))?.main);
+  // A press is kept only if nothing but a scan stops it. The unit may still await its admission, for example.
+  const hasObstacle = (await readSubmitPage()).includes(submitMessages.vi.obstaclesTitle);
   const { required } = getAward(nominee.award);
   const files = await Promise.all(required.map(async (slot) => ({ slot, ...(await createSampleScan(`${slot} 2`)) })));
   world.tell("upload the last pages at 23:59, press Submit at once, and go to bed");
@@ -35,9 +40,9 @@ export async function submitAtClosing(play: Play, unit: string): Promise<void> {
   await wait(play, 2);
   if (world.records.find("nomination", id)?.state !== "draft") return;
   // Something else may rightly stop it, such as a unit that ended at midnight.
-  const page = await (await world.browsers.signIn(officer))?.open(`/nominations/${id}/submit`);
-  if (textOf(page?.main).includes("hệ thống sẽ tự nộp"))
+  const text = await readSubmitPage();
+  if (text.includes("hệ thống sẽ tự nộp"))
     world.fail("a timely press counts", "waiting", `${id} still waits, although its scan and a sweep have ended`);
-  if (textOf(page?.main).includes("đã hết hạn nhận hồ sơ"))
+  if (!hasObstacle && text.includes("đã hết hạn nhận hồ sơ"))
     world.fail("a timely press counts", "late", `${id} is refused as late, although only a scan stopped it in time`);
 }

@@ -28,6 +28,7 @@ export type Invariant =
   | "no email to a former address"
   | "a signer has a link"
   | "tasks open"
+  | "a task can be begun"
   | "offered actions work"
   | "places are kept"
   | "scores fit their scale"
