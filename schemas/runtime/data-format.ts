@@ -79,6 +79,8 @@ export const migrations = [
   { name: "recount-open-nominations", to: 15, scope: "table" },
   { name: "copy-amended-lines", to: 20, scope: "table" },
   { name: "separate-thematic-flags", to: 20, scope: "table" },
+  { name: "index-phones", to: 20, scope: "table" },
+  { name: "move-ended-units", to: 20, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -24,6 +24,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     searchUnits: unsupported,
     listSimilarUnits: unsupported,
     searchHolders: unsupported,
+    searchByPhone: unsupported,
     searchAllUnits: unsupported,
     lookUpUnits: unsupported,
     listFirstSeatsByRole: unsupported,

@@ -50,6 +50,8 @@ export const indexPartitions = {
   dueOfAwardee: (name: string) => `AWARDEE#${sha256Hex(toSearchWords(stripTitles(name)).join("")).slice(0, 32)}`,
   /** The drafts that a person is writing on behalf of cooperatives. */
   holderOfDrafts: (personId: string) => `WRITER#${personId}`,
+  /** In both byHolder and byDue. See `phone-index.ts`. */
+  ofPhone: (phone: string) => `PHONE#${phone}`,
   holderOfStandIns: () => "STAND-INS",
   /** Bounced and expired emails, the desk's notices and unanswered objections. */
   holderOfDeskAlerts: () => "MAILS-IN-VAIN",

@@ -98,10 +98,22 @@ function toPhone(text: string): string | undefined {
  * for another country. Several numbers are queried.
  */
 export function readPhone(text: string): Reading {
-  const input = normalise(text).replace(/^(?:tel|s?đt|dđ|di động|(?:số )?điện thoại)[:. ]*/u, "");
+  const input = withoutPhoneLabel(text);
   const value = toPhone(input);
   if (value !== undefined) return { kind: "value", value };
-  return suggest(input.split(/[,;/]| - | hoặc | or /u).map(toPhone));
+  return suggest(input.split(phoneSeparator).map(toPhone));
+}
+
+const phoneSeparator = /[,;/]| - | hoặc | or /u;
+
+const withoutPhoneLabel = (text: string): string =>
+  normalise(text).replace(/^(?:tel|s?đt|dđ|di động|(?:số )?điện thoại)[:. ]*/u, "");
+
+/** Lists the numbers in a text that was stored as typed, as `readPhone` spells them and without an extension. */
+export function listPhones(text: string): string[] {
+  const input = withoutPhoneLabel(text);
+  const whole = toPhone(input) ?? toPhone(input.replace(phoneExtension, "").trim());
+  return whole === undefined ? input.split(phoneSeparator).flatMap((part) => toPhone(part) ?? []) : [whole];
 }
 
 /** "(máy lẻ 102)", "ext. 102" or "(102)" at the end of a text. */

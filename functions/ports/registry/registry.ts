@@ -64,7 +64,7 @@ export type Registry = PledgeStore & {
   /** Lists all provincial alliances, including those that were merged into others. */
   readonly listAlliances: () => Promise<Organisation[]>;
   /** Lists all active organisations of a province: its alliance and its units. */
-  readonly listOrganisations: (province: string, day: LocalDate) => Promise<Organisation[]>;
+  readonly listOrganisations: (province: string, day: LocalDate, options?: { readonly includesEnded: boolean }) => Promise<Organisation[]>;
   /** Lists one page of a province's active organisations, ordered by kind and then by name. */
   readonly listOrganisationsPage: (province: string, day: LocalDate, cursor?: string) => Lagging<Page<Organisation>>;
   readonly findPerson: (id: string) => Promise<Person | undefined>;
@@ -119,6 +119,12 @@ export type Registry = PledgeStore & {
   ) => Lagging<{ readonly units: readonly Organisation[]; readonly hasMore: boolean }>;
   /** Finds the first units, also ended ones, by a present or former name or a tax code. */
   readonly lookUpUnits: (search: string, provinces?: readonly string[]) => ReturnType<Registry["searchAllUnits"]>;
+  /** Finds the first people and units that have a number, spelt as by `readPhone`. A unit also has its applicant's. */
+  readonly searchByPhone: (phone: string) => Lagging<{
+    readonly people: readonly Person[];
+    readonly units: readonly Organisation[];
+    readonly hasMore: boolean;
+  }>;
   /** Lists at most `limit` seats of a role, including past and future ones. */
   readonly listFirstSeatsByRole: (role: RoleName, limit: number) => Lagging<readonly PersonRole[]>;
   /** Lists the holders of a role across all organisations. Officers are too many for that. */

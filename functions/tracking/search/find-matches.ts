@@ -2,11 +2,11 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadManagedProvinces } from "#functions/registry/organisations/managed-provinces.ts";
-import type { Organisation, SeatHolder } from "#schemas/registry/registry.ts";
+import type { Organisation, Person, SeatHolder } from "#schemas/registry/registry.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch, normaliseProvince } from "#schemas/values/normalise-text.ts";
-import { isUnitName, type NameSearch, parseAllianceProvince } from "./search-text.rules.ts";
+import { type Contact, isUnitName, type NameSearch, parseAllianceProvince, parseContact } from "./search-text.rules.ts";
 
 type MatchDeps = Pick<Deps, "clock" | "registry">;
 
@@ -18,9 +18,15 @@ export type Matches = {
   readonly hasMore: boolean;
 };
 
+/** What matches the text, in any province. */
+type Candidates = Omit<Matches, "holders"> & { readonly holders: readonly SeatHolder[] };
+
 const maxUnits = 10;
 
-/** Finds units and people by name, or an alliance with its reviewers. A reviewer finds only those of the province. */
+/**
+ * Finds units and people by name, phone number or address, or an alliance with its reviewers. A reviewer finds only
+ * those of the province.
+ */
 export async function findMatches(
   deps: MatchDeps,
   viewer: Viewer,
@@ -38,21 +44,20 @@ export async function findMatches(
     return { units: [alliance], holders: reviewers.map((one) => ({ ...one, organisation: alliance })), hasMore: false };
   }
 
-  return findUnitsAndPeople(deps, text, provinces);
+  return findUnitsAndPeople(deps, viewer, text, provinces);
 }
 
 /** Without `provinces`, it searches the whole country. */
 async function findUnitsAndPeople(
-  { registry, clock }: MatchDeps,
+  deps: MatchDeps,
+  viewer: Viewer,
   text: string,
   provinces: readonly string[] | undefined,
 ): Promise<Matches> {
-  const [named, found] = await Promise.all([
-    registry.lookUpUnits(text, provinces),
-    isUnitName(text) ? { holders: [], hasMore: false } : registry.searchHolders(text, toLocalDate(clock.now())),
-  ]);
-  const people = found.holders.filter(({ person }) => matchesSearch(person.name, text));
-  const organisations = await registry.findOrganisations([
+  const contact = parseContact(text);
+  const named = contact ? await findCaller(deps, viewer, text, contact, provinces) : await findByName(deps, text, provinces);
+  const { holders: people } = named;
+  const organisations = await deps.registry.findOrganisations([
     ...new Set([
       ...people.map(({ role }) => role.organisationId),
       ...named.units.flatMap(({ mergedInto }) => mergedInto ?? []),
@@ -72,8 +77,53 @@ async function findUnitsAndPeople(
   return {
     units: units.slice(0, maxUnits),
     holders: holders.filter(({ role }) => role.role !== "officer"),
-    hasMore: named.hasMore || found.hasMore || units.length > maxUnits,
+    hasMore: named.hasMore || units.length > maxUnits,
   };
+}
+
+async function findByName(
+  { registry, clock }: MatchDeps,
+  text: string,
+  provinces: readonly string[] | undefined,
+): Promise<Candidates> {
+  const [named, found] = await Promise.all([
+    registry.lookUpUnits(text, provinces),
+    isUnitName(text) ? { holders: [], hasMore: false } : registry.searchHolders(text, toLocalDate(clock.now())),
+  ]);
+  const holders = found.holders.filter(({ person }) => matchesSearch(person.name, text));
+  return { units: named.units, holders, hasMore: named.hasMore || found.hasMore };
+}
+
+async function findCaller(
+  deps: MatchDeps,
+  viewer: Viewer,
+  text: string,
+  { email, phone }: Contact,
+  provinces: readonly string[] | undefined,
+): Promise<Candidates> {
+  const { registry } = deps;
+  if (email !== undefined) {
+    const person = await registry.findPersonByEmail(email);
+    return { units: [], holders: await loadSeatsOf(deps, person ? [person] : []), hasMore: false };
+  }
+
+  // A tax code has ten digits too.
+  const [called, numbered] = await Promise.all([registry.searchByPhone(phone), registry.lookUpUnits(text, provinces)]);
+  const holders = await loadSeatsOf(deps, called.people);
+  return {
+    units: [...numbered.units, ...called.units],
+    // A reviewer sees only officers' numbers, so she must not learn whose any other is.
+    holders: findDeskSeat(viewer) ? holders : holders.filter(({ role }) => role.role === "officer"),
+    hasMore: called.hasMore || numbered.hasMore,
+  };
+}
+
+async function loadSeatsOf({ registry, clock }: MatchDeps, people: readonly Person[]): Promise<SeatHolder[]> {
+  const today = toLocalDate(clock.now());
+  const perPerson = people.map(async (person) =>
+    (await registry.listSeatsByPerson(person.id, today)).map((role) => ({ person, role })),
+  );
+  return (await Promise.all(perPerson)).flat();
 }
 
 /** A former province means its successor. */

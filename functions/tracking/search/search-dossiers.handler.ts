@@ -15,7 +15,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import { findDecisions } from "./find-decisions.ts";
 import { searchNames } from "./search-names.ts";
-import { mayNameProvince, separateProvince } from "./search-text.rules.ts";
+import { mayNameProvince, parseContact, separateProvince } from "./search-text.rules.ts";
 import { type SearchResults, SearchPage } from "./search.page.tsx";
 
 const dependencies = [
@@ -36,7 +36,7 @@ type Outcome = Pick<Parameters<typeof SearchPage>[0], "problem" | "results"> | s
 
 const maxSearchChars = 200;
 
-/** Finds dossiers by a reference, a decision's number, a tax code or a name. */
+/** Finds dossiers by a reference, a decision's number, a tax code, a name, a phone number or an address. */
 export async function searchDossiers(
   deps: SearchDeps,
   { pageContext, query, viewer }: SignedInRequest,
@@ -89,6 +89,7 @@ async function searchAsName(
   const results = await searchNames(deps, viewer, text);
   // A registration number can look like a reference.
   if (results.units.length > 0) return { results };
+  if (parseContact(text)) return results.people.length > 0 ? { results } : { problem: "contact" };
 
   const isDecisionNumber = /[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined;
   if (isDecisionNumber) return { problem: "decision" };

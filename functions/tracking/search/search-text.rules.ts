@@ -1,6 +1,16 @@
+import { readPhone } from "#functions/platform/forms/typed-values.rules.ts";
 import { normaliseProvince, toSearchWords, normaliseUnitName } from "#schemas/values/normalise-text.ts";
 
 export type NameSearch = { readonly name: string; readonly province: string | undefined };
+
+/** How a caller names herself, if not by her name. */
+export type Contact = { readonly email: string; readonly phone?: undefined } | { readonly phone: string; readonly email?: undefined };
+
+export function parseContact(text: string): Contact | undefined {
+  if (/^[^\s@]+@[^\s@]+$/u.test(text)) return { email: text };
+  const phone = readPhone(text);
+  return phone.kind === "value" ? { phone: phone.value } : undefined;
+}
 
 /** These also stand within names, so only a known province after one is split off. */
 const separators = /[,·]|\s[-–ởo]\s/giu;

@@ -7,7 +7,9 @@ export const searchMessages = defineMessages({
     results: (text: string) => `Kết quả tìm “${text}”`,
     problems: {
       empty:
-        "Xin ghi vào ô tìm kiếm một mã hồ sơ, ví dụ 26-0412, hoặc tên đơn vị, tên người, mã số thuế, số quyết định.",
+        "Xin ghi vào ô tìm kiếm một mã hồ sơ, ví dụ 26-0412, hoặc tên đơn vị, tên người, mã số thuế, số quyết định, số điện thoại, địa chỉ thư.",
+      contact:
+        "Trong những nơi ông/bà được xem, không có người giữ vai trò hay đơn vị nào mang số hoặc địa chỉ thư này. Xin tìm theo tên.",
       long: "Nội dung tìm quá dài. Xin chỉ ghi mã hồ sơ hoặc vài chữ cuối của tên.",
       reference:
         "Không có hồ sơ nào mang mã này trong những hồ sơ ông/bà được xem. Xin hỏi lại mã, hoặc tìm theo tên đơn vị.",
@@ -31,7 +33,8 @@ export const searchMessages = defineMessages({
     title: "Find a dossier",
     results: (text) => `Results for “${text}”`,
     problems: {
-      empty: "Enter a reference such as 26-0412 in the search field, or a name, a tax code or a decision’s number.",
+      empty: "Enter a reference such as 26-0412 in the search field, or a name, a tax code, a decision’s number, a phone number or an email address.",
+      contact: "No role holder or unit that you may see has this number or address. Search for the name.",
       long: "The search is too long. Enter only the reference, or the last words of the name.",
       reference:
         "None of the dossiers that you may open has this reference. Ask for it again, or search for the unit’s name.",

@@ -14,6 +14,8 @@ it("searches within the read budget, however many nominations are stored", async
   const meter = inProcessReadMeter();
   const deps = await deskFixture(undefined, meter.through);
   onTestFinished(() => deps.close());
+  await deps.registry.savePhone("hoa", "0905123456");
+  await deps.registry.savePhone("lan", "0905654321");
   await deps.nominate(1);
   await deps.nominate(2, {
     route: [{ name: "council-vote", secondsToAnswer: 1 }],
@@ -30,6 +32,10 @@ it("searches within the read budget, however many nominations are stored", async
       "nguyen thi so (ke toan), kon tum",
       "6100123456",
       "y hoa",
+      "0905 123 456",
+      "0905 654 321",
+      "hoa@poko.example",
+      "lan@kontum.example",
       "y lan",
       "nguyen thi so",
       "kon tum",

@@ -11,11 +11,13 @@ import { indexAddresses } from "./index-addresses.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
 import { indexNames } from "./index-names.ts";
+import { indexPhones } from "./registry/index-phones.ts";
 import { indexUnsubmitted } from "./index-unsubmitted.ts";
 import { listAwards } from "./list-awards.ts";
 import { listClusterYears } from "./list-cluster-years.ts";
 import { listKeyExpiries } from "./list-key-expiries.ts";
 import { listOpenQuestions } from "./list-open-questions.ts";
+import { moveEndedUnits } from "./registry/move-ended-units.ts";
 import { numberNominations } from "./number-nominations.ts";
 import { retainPeopleLists } from "./retain-people-lists.ts";
 import type { TableScanner } from "./scan-table.ts";
@@ -68,6 +70,8 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "recount-open-nominations": countOpenNominations,
   "copy-amended-lines": copyAmendedLines,
   "separate-thematic-flags": separateThematicFlags,
+  "index-phones": indexPhones,
+  "move-ended-units": moveEndedUnits,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

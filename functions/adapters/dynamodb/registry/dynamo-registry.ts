@@ -12,6 +12,7 @@ import { forceClaims } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildSubmitCountCheck } from "../nominations/submit-counts.ts";
+import { createPhoneSearch } from "../search/phone-index.ts";
 import { indexEditedUnits } from "../search/unit-lookups.ts";
 import { createUnitSearch } from "../search/unit-search.ts";
 import { buildProposalWrites } from "../seats/dynamo-seat-changes.ts";
@@ -84,7 +85,7 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
       const alliances = await table.queryTracked(Organisation, { index: "byQueue", partition });
       return alliances.toSorted((a, b) => compareNames(a.province, b.province));
     },
-    listOrganisations: (province, day) => listProvinceUnits(table, province, day),
+    listOrganisations: (province, day, options) => listProvinceUnits(table, province, day, options),
     listOrganisationsPage: async (province, day, cursor) => {
       const page = await table.queryLagging(Organisation, {
         index: "byPlace",
@@ -116,6 +117,7 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
     listHoldersByOrganisation: (id, day) => listHolders(id, (seat) => isInForce(seat, day)),
     listSeatsByOrganisation,
     lookUpUnits: createUnitSearch(table),
+    searchByPhone: createPhoneSearch(table),
     searchAllUnits: (name, where) => searchUnitsByName(table, name, where),
     listFirstSeatsByRole: async (role, limit) =>
       (await table.queryLagging(PersonRole, { ...buildRoleQuery(role), limit })).items,

@@ -6,6 +6,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { buildClaimWrite } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildNameIndexKeys } from "../nominations/name-index.ts";
+import { buildUnitPhoneKeys } from "../search/phone-index.ts";
 import type { Claim, Put, TableWrite } from "../table-writes.ts";
 
 /**
@@ -50,6 +51,7 @@ export function buildUnitNameWrites(organisation: Organisation): Put[] {
 export function buildOrganisationIndexKeys(organisation: Organisation) {
   const { id, kind, name, province, joining } = organisation;
   return {
+    ...buildUnitPhoneKeys(organisation),
     ...(isListedOrganisation(organisation) && {
       placePK: indexPartitions.placeOfProvince(province),
       placeSK: `${kind}#${toUnitSortKey(name)}#${id}`,

@@ -12,6 +12,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { buildClaimWrite } from "../indexes/claims.ts";
 import { type ItemKey, keys } from "../keys.ts";
 import { buildMiddleNameWrites, buildPersonNameKeys } from "../nominations/name-index.ts";
+import { buildPersonPhoneKeys } from "../search/phone-index.ts";
 import { buildAnnulmentWrites } from "../seats/annulled-terms.ts";
 import type { Claim, Put, TableWrite } from "../table-writes.ts";
 import { buildOrganisationWrite, buildUnitNameWrites } from "./organisation-writes.ts";
@@ -31,6 +32,7 @@ export const buildPersonWrites = (person: Person): Put[] => [
       ...keys.person(person.id),
       ...buildEmailIndexKeys(person),
       ...buildPersonNameKeys(person),
+      ...buildPersonPhoneKeys(person),
       ...person,
     },
   },

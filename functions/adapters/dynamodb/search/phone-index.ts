@@ -1,0 +1,67 @@
+/*
+ * A person's number and an applicant's are in `byDue`, and a unit's own in `byHolder`. The keys stand in the row that
+ * has the number, so an erasure removes both.
+ */
+
+import * as z from "zod";
+import { listPhones } from "#functions/platform/forms/typed-values.rules.ts";
+import type { Registry } from "#functions/ports/registry/registry.ts";
+import { Organisation, Person } from "#schemas/registry/registry.ts";
+import { isJoinRequestPending, isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
+import { indexPartitions } from "../index-partitions.ts";
+import { keys } from "../keys.ts";
+import type { WorkTable } from "../work-table.ts";
+
+/** An office's switchboard may be the number of all its people. */
+const maxRowsPerIndex = 10;
+
+const IndexedRow = z.object({ PK: z.string(), id: z.string() });
+
+/** Of several numbers in one text, the first is indexed. */
+function findPartition(text = ""): string | undefined {
+  const [phone] = listPhones(text);
+  return phone === undefined ? undefined : indexPartitions.ofPhone(phone);
+}
+
+export function buildPersonPhoneKeys({ id, phone }: Pick<Person, "id" | "phone">) {
+  const partition = findPartition(phone);
+  return partition === undefined ? undefined : { duePK: partition, dueSK: id };
+}
+
+/** A pending join request needs `byDue` for the sweep. */
+export function buildUnitPhoneKeys(unit: Organisation) {
+  const { id, phone, joining } = unit;
+  if (!isListedOrganisation(unit)) return {};
+
+  const own = findPartition(phone);
+  const applicants = joining && !isJoinRequestPending(joining) ? findPartition(joining.phone) : undefined;
+  return {
+    ...(own !== undefined && { holderPK: own, holderSK: id }),
+    ...(applicants !== undefined && { duePK: applicants, dueSK: id }),
+  };
+}
+
+export const createPhoneSearch =
+  (table: WorkTable): Registry["searchByPhone"] =>
+  async (phone) => {
+    const query = { partition: indexPartitions.ofPhone(phone), projection: ["PK", "id"], limit: maxRowsPerIndex };
+    const pages = await Promise.all(
+      (["byDue", "byHolder"] as const).map((index) => table.queryLagging(IndexedRow, { ...query, index })),
+    );
+
+    const rows = pages.flatMap(({ items }) => items);
+    const listKeys = (buildKey: typeof keys.person) =>
+      [...new Set(rows.filter(({ PK, id }) => buildKey(id).PK === PK).map(({ id }) => id))].map(buildKey);
+    const [people, units] = await Promise.all([
+      table.getMany(Person, listKeys(keys.person)),
+      table.getMany(Organisation, listKeys(keys.organisation)),
+    ]);
+
+    // The index may still have a number that was changed.
+    const hasPhone = (text = "") => listPhones(text).includes(phone);
+    return {
+      people: people.filter((person) => hasPhone(person.phone)),
+      units: units.filter((unit) => hasPhone(unit.phone) || hasPhone(unit.joining?.phone)),
+      hasMore: pages.some(({ next }) => next !== undefined),
+    };
+  };
