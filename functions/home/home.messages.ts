@@ -55,6 +55,7 @@ export const taskMessages = defineMessages({
       some: "Đơn vị có khen thưởng mới",
     },
     noPlace: "Đã kết thúc vì hết suất.",
+    endedWithUnit: "Đã kết thúc vì đơn vị ngừng hoạt động.",
     revoked: "Khen thưởng đã bị thu hồi.",
     endings: {
       decided: "Đã có quyết định khen thưởng.",
@@ -129,6 +130,7 @@ export const taskMessages = defineMessages({
       some: "Your unit has new awards",
     },
     noPlace: "Ended because no place was left.",
+    endedWithUnit: "Ended with its unit.",
     revoked: "The award was revoked.",
     endings: {
       decided: "Awarded.",

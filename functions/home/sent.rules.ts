@@ -20,6 +20,7 @@ import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -69,6 +70,7 @@ function describeProgress(nomination: ListedNomination, turn: Turn | undefined, 
   if (proposal !== undefined) return `${proposal}.`;
   if (awardStanding(nomination).state === "revoked") return messages.revoked;
   if (nomination.lapsedWithoutPlace) return messages.noPlace;
+  if (hasEndedWithUnit(nomination)) return messages.endedWithUnit;
   if (ending !== undefined) return messages.endings[ending];
   if (isFrozen(nomination)) return messages.onHold;
   if (isBlocked(nomination)) return `${formatBlock(nomination, language)}.`;

@@ -26,6 +26,7 @@ import { followCouncilDay } from "./follow-council-day.ts";
 import { followIntake, notifyLateArrival } from "./follow-intake.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import type { ApplyMergers } from "./mergers/apply-mergers.ts";
+import { followEndedUnit } from "./mergers/follow-ended-unit.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
 import { moveFromDayOff } from "./move-from-day-off.ts";
 import { followPlaces } from "./places/follow-places.ts";
@@ -165,7 +166,7 @@ async function followUpWork(
   if (dossier) await notifyLateArrival(deps, dossier);
 }
 
-/** Brings each nomination's concerns, deadline, place and recusals up to date. One whose refresh fails stays as it was. */
+/** Brings each nomination's concerns, unit, deadline, place and recusals up to date. One whose refresh fails stays as it was. */
 async function refreshNominations(
   deps: SweepDeps,
   batch: readonly Nomination[],
@@ -183,12 +184,17 @@ async function refreshNominations(
     return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
   });
 
+  const owned = await mapInBatches(
+    noted,
+    async (one) => (await attempt("Follow ended unit", () => followEndedUnit(deps, one), one.id)) ?? one,
+  );
+
   const moveDeadline = async (one: Nomination) => {
     const onWorkingDay = await moveFromDayOff(deps, one);
     return followCouncilDay(deps, await followIntake(deps, onWorkingDay), unfinished);
   };
   const moved = await mapInBatches(
-    noted,
+    owned,
     async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,
   );
 

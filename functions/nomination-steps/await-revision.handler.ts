@@ -4,7 +4,9 @@ import { buildMailsForRevisers } from "#functions/nominations/dossier/recipients
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/serving/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
+import { hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
 import { sendLostNotice } from "./send-lost-notice.ts";
 import { isEarlyTimeout, isHolderExcused } from "./timeout.rules.ts";
@@ -33,6 +35,10 @@ export async function awaitRevision(
 
   // The step runs again after a timeout, when the unit may have asked its head to confirm the corrected report.
   await deps.links.revoke(input.nominationId, "new-version", { issuedUntil: stage.openedAt });
+
+  // The sweep ends the dossier or gives it to a successor, and sends the email that is true then.
+  const unit = await deps.registry.findOrganisation(nomination.ownerId);
+  if (unit && hasUnitEnded(unit, toLocalDate(deps.clock.now()))) return { parked: true };
 
   const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail(facts, input.visit));
   if (isEarlyTimeout(nomination, stage, deps.clock.now())) {

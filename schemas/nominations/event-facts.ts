@@ -63,7 +63,7 @@ export type EventFacts = {
   undecided: Session & { why: string };
   resubmitted: Version & { reply?: string };
   withdrawn: { stage?: string; reason?: string };
-  lapsed: { stage: string };
+  lapsed: { stage: string; reason?: string };
   /** A council member's request names its session in `askedIn`. */
   "question-asked": Question & { askedIn?: string; due?: string };
   "question-answered": Answer & { addendum?: string };
@@ -72,7 +72,7 @@ export type EventFacts = {
   objected: NoFacts;
   "objection-answered": Answer & { finding: string; objection?: string };
   reminded: { stage: string; organisation: string };
-  reassigned: OpenStage & { from: string; reason?: string };
+  reassigned: OpenStage & { from: string; reason?: string; revision?: string };
   "passed-on": { stage: string; to: string; due?: string };
   frozen: { stage?: string; freeze: string; paper: string; note: string; paperNumber?: string; paperDate?: string };
   unfrozen: FreezeEnd;

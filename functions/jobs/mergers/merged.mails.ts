@@ -16,7 +16,7 @@ const messages = {
   subject: (name: string) => `Liên minh của ông/bà nay là ${name}`,
   merged: (before: string, after: string, day: string) => `Từ ngày ${day}, ${before} nhập vào ${after}.`,
   goesOn: (role: string) =>
-    `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Giao ước thi đua mà một liên minh cũ đã ký được tính cho liên minh mới; nếu còn phải ký, sẽ có thư mời mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này.`,
+    `Ông/bà tiếp tục ${role} tại liên minh mới. Hồ sơ đang chờ đã chuyển sang đó; về từng hồ sơ, ông/bà nhận thư riêng với đường dẫn mới. Giao ước thi đua mà một liên minh cũ đã ký được tính cho liên minh mới; nếu còn phải ký, sẽ có thư mời mới. Ông/bà vẫn đăng nhập bằng địa chỉ thư này. Nếu có dùng khóa API cho vai trò này, xin tạo khóa mới.`,
   begins: (day: string) => `Vai trò của ông/bà chuyển sang liên minh mới, và vẫn bắt đầu từ ngày ${day}.`,
   ends: (role: string, next: string) =>
     `Liên minh mới chỉ có một phiếu trong cụm, và ${next} ${role} thay cho cả các liên minh cũ. Phần việc này của ông/bà đã kết thúc; ông/bà không cần làm gì thêm.`,

@@ -63,7 +63,10 @@ async function moveSeats(
   return { areAllMoved: !hasOpenVote };
 }
 
-/** Moves the units and applicants of each province that is left without an alliance to the successor's province. */
+/**
+ * Moves the units, also dissolved ones, and the applicants of each province that is left without an alliance to the
+ * successor's province.
+ */
 async function moveUnits(
   { registry }: MergerDeps,
   successor: Organisation,
@@ -74,7 +77,9 @@ async function moveUnits(
     if (await registry.findAllianceByProvince(province, today)) continue;
 
     const applicants = (await registry.listOpenJoinRequests()).filter((unit) => unit.province === province);
-    const units = [...(await registry.listOrganisations(province, today)), ...applicants];
+    const listed = await registry.listOrganisations(province, today, { includesEnded: true });
+    // A merged alliance keeps its province, by which its former name is found.
+    const units = [...listed.filter(({ kind }) => kind !== "provincial-alliance"), ...applicants];
     await registry.saveMergerEffects(units.map((unit) => ({ ...unit, province: successor.province })));
   }
 }
@@ -174,7 +179,7 @@ async function moveSeat(
   await mailer.sendQueued(mail);
 }
 
-const mergerReason = (predecessor: Organisation, successor: Organisation) =>
+export const mergerReason = (predecessor: Organisation, successor: Organisation): string =>
   `Sáp nhập: ${predecessor.name} → ${successor.name}`;
 
 /** Transfers an open nomination to the successor alliance. The new holder is notified through the daily digest. */

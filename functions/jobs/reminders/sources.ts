@@ -16,6 +16,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
 import { listNoticeRecipients } from "#functions/votes/session/notice-recipients.rules.ts";
+import { findPlacesLeft } from "#functions/votes/session/open/places-left.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
 import type { Nomination, NominationSummary } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -183,6 +184,9 @@ async function followUpSeasonDrafts(
     if (nomination.state !== "draft") return 0;
     const owner = await deps.registry.findOrganisation(nomination.ownerId);
     if (await isAwardHeld(deps, { nomination, season, owner })) return 0;
+
+    // Its page says that no place is left, and the reminders resume if one is added.
+    if ((await findPlacesLeft(deps, nomination))?.isFull) return 0;
 
     const hasMissed = due < now && findLateSubmitEnd(nomination, season, now) === undefined;
     const wasFinished = hasMissed && (await loadDraftProgress(deps, nomination, listed)) !== "incomplete";

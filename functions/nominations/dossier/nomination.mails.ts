@@ -215,7 +215,7 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
   ]);
 
 /** Builds the email that lists what an officer must correct in a returned dossier. */
-export function returnedMail(context: NominationMailContext, stageSeq: number): Mail {
+export function returnedMail(context: NominationMailContext, stageSeq: number, merger?: string): Mail {
   const { nomination } = context;
   const { ofWhole, ofParts } = listReturnRequests(nomination);
   const reasons = abridgeReasons([
@@ -226,9 +226,11 @@ export function returnedMail(context: NominationMailContext, stageSeq: number): 
   return buildNominationMail(
     context,
     "returned",
-    String(stageSeq),
+    // Somebody who works for both units needs the new deadline too.
+    merger === undefined ? String(stageSeq) : `${stageSeq}-${nomination.eventCount}`,
     `Cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`,
     [
+      ...(merger === undefined ? [] : [paragraph(`${merger}. Đơn vị nhận sáp nhập làm tiếp hồ sơ này.`)]),
       paragraph("Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên."),
       paragraph(ofWhole.length > 0 ? "Theo kết quả bỏ phiếu:" : "Chỉ cần sửa những điểm sau:"),
       {

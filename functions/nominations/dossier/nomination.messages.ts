@@ -5,6 +5,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
+import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
@@ -21,11 +22,13 @@ export const nominationMessages = defineMessages({
       reasons: "Lý do trả lại:",
       ended: "Đề nghị đã kết thúc vì hết suất",
     },
+    endedWithUnit: "Đề nghị đã kết thúc vì đơn vị ngừng hoạt động",
     lapsesAfter: (day: string) => `Nếu đến hết ${day} vẫn chưa nộp lại, đề nghị hết hạn và không được xét tiếp.`,
     lapse: {
       byUnit: "Hồ sơ được trả lại để bổ sung, nhưng không được nộp lại kịp, nên không được xét tiếp.",
       byOthers: "Nơi xét quá hạn lâu mà chưa có kết quả, nên hồ sơ không được xét tiếp. Việc này không do đơn vị.",
       noPlace: "Không còn suất nào cho hồ sơ này, nên hồ sơ không được xét tiếp. Đơn vị không cần làm gì thêm.",
+      unitEnded: "Hồ sơ được trả lại để bổ sung, nhưng đơn vị đã ngừng hoạt động, nên hồ sơ không được xét tiếp.",
       again: "Đợt xét còn nhận hồ sơ, nên đơn vị có thể lập đề nghị mới.",
     },
     movingTo: (place: string) => `Hồ sơ đã nộp và đang được chuyển tới ${place}.`,
@@ -174,11 +177,13 @@ export const nominationMessages = defineMessages({
       reasons: "Why it was returned:",
       ended: "The nomination ended because no place was left",
     },
+    endedWithUnit: "The nomination ended with its unit",
     lapsesAfter: (day) => `Unless it is submitted again by the end of ${day}, the nomination lapses.`,
     lapse: {
       byUnit: "The dossier was returned, and was not submitted again in time.",
       byOthers: "Those who had to consider it gave no result in time. The unit did not cause this.",
       noPlace: "Every place had been given, so the dossier went no further. The unit need not do anything more.",
+      unitEnded: "The dossier was returned, but its unit has ended, so it goes no further.",
       again: "The season is still open, so the unit may start a new nomination.",
     },
     movingTo: (place: string) => `The dossier was submitted and is on its way to ${place}.`,
@@ -349,12 +354,13 @@ export const amendmentMessages = defineMessages({
 
 /** Formats a closed nomination's outcome, taking a later revocation into account. */
 export function formatCurrentEnding(
-  nomination: StandingFields & Pick<ListedNomination, "lapsedWithoutPlace" | "provinceSubmission">,
+  nomination: StandingFields & Pick<ListedNomination, "endingReason" | "lapsedWithoutPlace" | "provinceSubmission">,
   language: Language,
 ): string {
-  const { ended, noPlace } = nominationMessages[language];
+  const { ended, endedWithUnit, noPlace } = nominationMessages[language];
   if (awardStanding(nomination).state === "revoked") return amendmentMessages[language].revokedAward;
   if (nomination.lapsedWithoutPlace) return noPlace.ended;
+  if (hasEndedWithUnit(nomination)) return endedWithUnit;
   return formatProposalOutcome(nomination, language) ?? ended[nomination.ending ?? "lapsed"];
 }
 
@@ -370,14 +376,15 @@ export function formatAmendedBy(
 
 /** A dossier keeps the reasons for its return until its next stage opens, so they show who was silent. */
 export function describeLapse(
-  { returnReasons, lapsedWithoutPlace }: ListedNomination,
+  nomination: ListedNomination,
   { closes }: Partial<Pick<Season, "closes">>,
   now: Instant,
   language: Language,
 ): string {
-  const { byUnit, byOthers, noPlace, again } = nominationMessages[language].lapse;
-  if (lapsedWithoutPlace) return noPlace;
+  const { byUnit, byOthers, noPlace, unitEnded, again } = nominationMessages[language].lapse;
+  if (nomination.lapsedWithoutPlace) return noPlace;
+  if (hasEndedWithUnit(nomination)) return unitEnded;
 
-  const cause = returnReasons.length > 0 ? byUnit : byOthers;
+  const cause = nomination.returnReasons.length > 0 ? byUnit : byOthers;
   return closes !== undefined && toLocalDate(now) <= closes ? `${cause} ${again}` : cause;
 }

@@ -5,6 +5,7 @@ import type { Actor, EventContent, NewEvent } from "#schemas/nominations/event.t
 import type { Nomination, NominationEnding } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { mayEndAlone } from "./chosen.rules.ts";
 import { checkEdit, type Edited } from "./edit.rules.ts";
@@ -83,7 +84,7 @@ function buildEffect(nomination: Nomination, { move, stage, at }: MoveInput): Ef
     case "return":
       return { after: { ...nomination, returnReasons: [...move.reasons] }, events: [move.event] };
     case "lapse":
-      return { after: nomination, events: [{ kind: "lapsed", facts: { stage: getStageName(nomination) } }] };
+      return lapse(nomination, move.reason);
     case "withdraw":
       return withdraw(nomination, stage, move.reason, at);
     case "refuse":
@@ -137,6 +138,14 @@ function withdraw(
   };
 }
 
+/** The workflow's outcome has no reason, so the nomination keeps it until it is closed. */
+function lapse(nomination: Nomination, reason: string | undefined): Effect<EventContent> {
+  return {
+    after: reason === undefined ? nomination : { ...nomination, endingReason: reason },
+    events: [{ kind: "lapsed", facts: { stage: getStageName(nomination), ...(reason !== undefined && { reason }) } }],
+  };
+}
+
 function refuse(nomination: Nomination, reason: string, at: Instant): Effect<EventContent> {
   const { refusal } = nomination;
   const facts = { stage: getStageName(nomination), reason, ...(refusal && { proposal: refusal.proposalId }) };
@@ -172,7 +181,8 @@ function close(nomination: Nomination, ending: NominationEnding, reason: string,
   const closed = markClosed(withoutWait(nomination), ending, reason, at);
   const hadNoPlace = lacksPlace(nomination) || nomination.wait?.voteObstacle === "places";
   return {
-    after: ending === "lapsed" && hadNoPlace ? { ...closed, lapsedWithoutPlace: true } : closed,
+    after:
+      ending === "lapsed" && hadNoPlace && !hasEndedWithUnit(closed) ? { ...closed, lapsedWithoutPlace: true } : closed,
     events: [closedEvent(ending, reason)],
   };
 }

@@ -60,7 +60,7 @@ export type Move =
   | Verdict
   | Opening
   | Submitting
-  | { readonly name: "lapse" }
+  | { readonly name: "lapse"; readonly reason?: string }
   | { readonly name: "withdraw"; readonly reason?: string | undefined; readonly authority?: Authority | undefined }
   | { readonly name: "refuse"; readonly reason: string; readonly authority?: Authority | undefined }
   | { readonly name: "close"; readonly ending: NominationEnding; readonly reason: string };

@@ -29,6 +29,7 @@ export function applyReassignment(
         organisation: seat.organisationId,
         reason,
         due,
+        ...(stage.kind === "revision" && { revision: "yes" }),
       },
     },
   };

@@ -64,7 +64,11 @@ export type Registry = PledgeStore & {
   /** Lists all provincial alliances, including those that were merged into others. */
   readonly listAlliances: () => Promise<Organisation[]>;
   /** Lists all active organisations of a province: its alliance and its units. */
-  readonly listOrganisations: (province: string, day: LocalDate, options?: { readonly includesEnded: boolean }) => Promise<Organisation[]>;
+  readonly listOrganisations: (
+    province: string,
+    day: LocalDate,
+    options?: { readonly includesEnded: boolean },
+  ) => Promise<Organisation[]>;
   /** Lists one page of a province's active organisations, ordered by kind and then by name. */
   readonly listOrganisationsPage: (province: string, day: LocalDate, cursor?: string) => Lagging<Page<Organisation>>;
   readonly findPerson: (id: string) => Promise<Person | undefined>;

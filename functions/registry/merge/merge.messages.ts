@@ -38,6 +38,8 @@ export const mergeMessages = defineMessages({
       cooperatives: "Hợp tác xã, đơn vị chuyển theo",
       nominations: "Hồ sơ đang xét",
       seats: "Ai giữ vai trò sau khi sáp nhập",
+      apiKeys:
+        "Khóa API không chuyển theo vai trò: từ ngày sáp nhập, khóa cũ không dùng được cho liên minh mới. Ai dùng phần mềm phải tạo khóa mới.",
       noSeats: "Chưa có ai giữ vai trò tại các liên minh này.",
       role: "Vai trò",
       person: "Người đang giữ",
@@ -118,6 +120,8 @@ export const mergeMessages = defineMessages({
       cooperatives: "Cooperatives and units that move",
       nominations: "Nominations in progress",
       seats: "Who holds which role afterwards",
+      apiKeys:
+        "API keys do not move with a role. From the day of the merger, whoever uses a program needs a new key for the new alliance.",
       noSeats: "No one holds a role at these alliances yet.",
       role: "Role",
       person: "Held by",

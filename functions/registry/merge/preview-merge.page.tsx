@@ -84,6 +84,7 @@ function SeatsSection({ effects }: Props) {
         }))}
         empty={messages.noSeats}
       />
+      {effects.seats.length > 0 && <p>{messages.apiKeys}</p>}
     </section>
   );
 }

@@ -54,7 +54,7 @@ export const organisationMessages = defineMessages({
       "Chỉ ghi khi đơn vị giải thể hoặc sáp nhập. Từ hôm sau, không ai lập hồ sơ thay đơn vị này được nữa. Hồ sơ đang soạn không nộp được, không chuyển sang đơn vị khác và thôi được nhắc; khen thưởng cũ vẫn giữ nguyên.",
     successor: "Sáp nhập vào đơn vị",
     successorHint:
-      "Tên hoặc mã số đăng ký của đơn vị nhận sáp nhập, trong cùng tỉnh. Khen thưởng của đơn vị này được ghi tiếp ở trang khen thưởng của đơn vị đó.",
+      "Tên hoặc mã số đăng ký của đơn vị nhận sáp nhập, trong cùng tỉnh. Khen thưởng của đơn vị này được ghi tiếp ở trang khen thưởng của đơn vị đó. Hồ sơ được trả lại cũng chuyển sang đó để bổ sung.",
     reason: "Lý do",
     reasonHint: "Ví dụ: đổi tên theo giấy đăng ký ngày 12/10/2026. Lý do được ghi vào nhật ký.",
     ended: (day: string) => `Đã ngừng hoạt động sau ngày ${day}`,
@@ -98,6 +98,8 @@ export const organisationMessages = defineMessages({
       taken:
         "Đã có đơn vị tên này trong tỉnh, hoặc tên chỉ khác dấu; ở cuối trang, hãy mở đơn vị đó hoặc đánh dấu “Đây là một đơn vị khác”",
       numberTaken: "Đã có đơn vị mang mã số này trong tỉnh; hãy mở đơn vị đó ở cuối trang",
+      circle: (name: string) =>
+        `${name} đã được ghi là sáp nhập vào đơn vị này. Nếu ghi ngược, xin sửa ở trang của đơn vị đó trước`,
       busy: "Đơn vị còn hồ sơ đang xét; chờ có kết quả hoặc rút hồ sơ trước",
     },
   },
@@ -153,7 +155,7 @@ export const organisationMessages = defineMessages({
       "Only if the unit is dissolved or merged. From the next day, no one can nominate for it. Its drafts cannot be submitted, do not pass to another unit and leave everyone’s tasks; earlier awards are kept.",
     successor: "Merged into",
     successorHint:
-      "Name or registration number of the unit that takes over, in the same province. This unit’s awards then appear on that unit’s awards page.",
+      "Name or registration number of the unit that takes over, in the same province. This unit’s awards then appear on that unit’s awards page, and that unit corrects any dossier that is returned.",
     reason: "Reason",
     reasonHint: "For example: renamed by registration of 12/10/2026. This is recorded in the log.",
     ended: (day: string) => `Not active after ${day}`,
@@ -197,6 +199,8 @@ export const organisationMessages = defineMessages({
       taken:
         "A unit in the province has this name, or one that differs only in accents; at the bottom of the page, open it or tick “This is a different unit”",
       numberTaken: "A unit in the province has this number; open it from the bottom of the page",
+      circle: (name: string) =>
+        `${name} is recorded as merged into this unit. If that is the wrong way round, correct its page first`,
       busy: "The unit has nominations in progress; wait for them to finish or withdraw them first",
     },
   },

@@ -9,6 +9,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import { listDuplicateUnits } from "./duplicate-units.ts";
+import { loadSuccessors } from "./load-successors.ts";
 import { hasNominationsInProgress, managerActor } from "./managed-provinces.ts";
 import { type organisationForm, toOrganisationDetails, withNewName } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
@@ -62,6 +63,9 @@ export async function saveOrganisation(
 
   const successor = await findSuccessor(deps, { organisation, successorQuery, today, previousSuccessor });
   if (successorQuery !== "" && !successor) return { outcome: "refused", errors: { heir: errors.heir } };
+  const isNewSuccessor = successor !== undefined && successor.id !== previousSuccessor?.id;
+  if (isNewSuccessor && (await loadSuccessors(deps, successor)).some(({ id }) => id === organisation.id))
+    return { outcome: "refused", errors: { heir: errors.circle(successor.name) } };
 
   const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
   const successors = [successor, previousSuccessor].filter((unit) => unit !== undefined);
@@ -78,7 +82,7 @@ type UnitEdit = {
   readonly reason: string;
 };
 
-/** Refuses to end a unit that has nominations in progress. */
+/** Refuses a new last day for a unit that has nominations in progress. */
 async function storeEdit(
   deps: SaveDeps,
   { pageContext, viewer }: SaveRequest,
@@ -88,7 +92,8 @@ async function storeEdit(
   const { id, name, until } = organisation;
 
   // The count is read before the check, so that the write fails on any submission that the check misses.
-  const seenSubmitCount = until === undefined ? undefined : await readGuard(() => nominations.getSubmitCount(id));
+  const hasNewLastDay = until !== undefined && until !== existing?.until;
+  const seenSubmitCount = hasNewLastDay ? await readGuard(() => nominations.getSubmitCount(id)) : undefined;
   if (seenSubmitCount && (await hasNominationsInProgress(deps, id)))
     return { outcome: "refused", errors: { until: organisationMessages[pageContext.language].errors.busy } };
 

@@ -55,7 +55,9 @@ async function findUnitsAndPeople(
   provinces: readonly string[] | undefined,
 ): Promise<Matches> {
   const contact = parseContact(text);
-  const named = contact ? await findCaller(deps, viewer, text, contact, provinces) : await findByName(deps, text, provinces);
+  const named = contact
+    ? await findCaller(deps, viewer, text, contact, provinces)
+    : await findByName(deps, text, provinces);
   const { holders: people } = named;
   const organisations = await deps.registry.findOrganisations([
     ...new Set([

@@ -4,7 +4,9 @@ import { normaliseProvince, toSearchWords, normaliseUnitName } from "#schemas/va
 export type NameSearch = { readonly name: string; readonly province: string | undefined };
 
 /** How a caller names herself, if not by her name. */
-export type Contact = { readonly email: string; readonly phone?: undefined } | { readonly phone: string; readonly email?: undefined };
+export type Contact =
+  | { readonly email: string; readonly phone?: undefined }
+  | { readonly phone: string; readonly email?: undefined };
 
 export function parseContact(text: string): Contact | undefined {
   if (/^[^\s@]+@[^\s@]+$/u.test(text)) return { email: text };

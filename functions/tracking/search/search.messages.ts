@@ -33,7 +33,8 @@ export const searchMessages = defineMessages({
     title: "Find a dossier",
     results: (text) => `Results for “${text}”`,
     problems: {
-      empty: "Enter a reference such as 26-0412 in the search field, or a name, a tax code, a decision’s number, a phone number or an email address.",
+      empty:
+        "Enter a reference such as 26-0412 in the search field, or a name, a tax code, a decision’s number, a phone number or an email address.",
       contact: "No role holder or unit that you may see has this number or address. Search for the name.",
       long: "The search is too long. Enter only the reference, or the last words of the name.",
       reference:

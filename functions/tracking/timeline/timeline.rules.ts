@@ -133,6 +133,7 @@ function eventTitle(event: NominationEvent, language: Language): string {
   const { kind, facts, actor } = event;
   const messages = timelineMessages[language];
   if (kind === "reassigned") return reassignmentTitle(event, language);
+  if (kind === "lapsed" && event.facts["reason"] !== undefined) return messages.endedWithUnit;
   if (kind === "passed-on" && facts["to"] === "administrator") return messages.administratorsAsked;
   if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
     return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
@@ -149,7 +150,9 @@ function reassignmentTitle(event: NominationEvent, language: Language): string {
   const step = findMeetingStep(event);
   if (step) return messages.meeting[step];
 
-  const { stage } = event.facts;
+  const { stage, revision } = event.facts;
+  if (revision !== undefined) return messages.movedOutsideReview;
+
   const isOutsideReview = stage !== undefined && isStage(stage) && getStageRule(stage).kind !== "review";
   return isOutsideReview ? messages.movedOutsideReview : messages.events.reassigned;
 }

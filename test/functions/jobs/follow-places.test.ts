@@ -15,9 +15,12 @@ import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
+import { endOfDay } from "#schemas/values/dates.ts";
+import { workingDayStart } from "#schemas/values/working-days.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { agreeTo } from "#test/functions/votes/vote-fixture.ts";
+import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -87,6 +90,21 @@ it("sends one email, which names the day of the lapse, and no reminder", async (
   await losePlace();
   for (const day of ["10-19", "10-21", "11-03", "11-09"]) await sweepOn(day);
   expect(listMails()).toMatchObject([{ kind: "no-place", text: expect.stringContaining("10/11/2022") }]);
+});
+
+it("reminds of a flag's draft only while its cluster has a flag left", async () => {
+  await awardFlag();
+  const season = (await deps.registry.findSeason("nam-2022"))!;
+  const nominee = { kind: "collective", name: "HTX Số 2", organisationId: "htx-po-ko" } as const;
+  await deps.nominations.save({ after: aDraft({ id, nominee }), events: [] });
+  const lastDays = workingDayStart(endOfDay(season.closes), -1).slice(5, 10);
+
+  await sweepOn(lastDays);
+  expect(listMails()).toEqual([]);
+
+  await setFlags(2);
+  await sweepOn(lastDays);
+  expect(listMails()).toHaveLength(1);
 });
 
 it("demands no correction on the officer's pages", async () => {

@@ -40,13 +40,16 @@ it("finds a reviewer by her number only for those who may see it", async () => {
   expect(await search("lan", "0905654321")).toContain(nobody);
 });
 
-it.each(["0905000111", "xa@vca.example"])("hides another province's officer from a reviewer who types %s", async (typed) => {
-  const people = [aPerson("xa", { phone: "0905000111" })];
-  await deps.importRegistryFile(RegistryFile.parse({ people, roles: [aTerm("xa", "officer", "lm-gia-lai")] }));
+it.each(["0905000111", "xa@vca.example"])(
+  "hides another province's officer from a reviewer who types %s",
+  async (typed) => {
+    const people = [aPerson("xa", { phone: "0905000111" })];
+    await deps.importRegistryFile(RegistryFile.parse({ people, roles: [aTerm("xa", "officer", "lm-gia-lai")] }));
 
-  expect(await search("desk", typed)).toContain("Lê xa");
-  expect(await search("lan", typed)).toContain(nobody);
-});
+    expect(await search("desk", typed)).toContain("Lê xa");
+    expect(await search("lan", typed)).toContain(nobody);
+  },
+);
 
 it("finds a unit by the first of its own numbers, as the office typed them", async () => {
   const unit = { ...(await deps.registry.findOrganisation("htx-po-ko"))!, phone: "ĐT: 0260 3862 123; 0905 999 888" };

@@ -7,7 +7,10 @@ import type { TableWrite } from "../table-writes.ts";
 
 export function buildPhoneWrite({ personId, phone }: PhoneChange): TableWrite {
   // An update cannot remove the keys, so those of a removed number are overwritten.
-  const indexKeys = buildPersonPhoneKeys({ id: personId, phone }) ?? { duePK: indexPartitions.ofPhone(""), dueSK: personId };
+  const indexKeys = buildPersonPhoneKeys({ id: personId, phone }) ?? {
+    duePK: indexPartitions.ofPhone(""),
+    dueSK: personId,
+  };
   return { at: keys.person(personId), set: { phone, ...indexKeys }, when: "present" };
 }
 

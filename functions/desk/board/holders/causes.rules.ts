@@ -21,7 +21,6 @@ import { rankStall } from "#schemas/nominations/stage.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
 import {
   awaitsReview,
   sumCounts,
@@ -266,12 +265,11 @@ function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[]
 }
 
 function offerHolderReminder(holder: Holder, { returnTo, now }: CauseContext): HelpAction[] {
-  const { key, seat, unreached, counts, isRemindedToday } = holder;
+  const { key, seat, unreached, counts } = holder;
   const overdue = selectOverdueToRemind(counts);
   if (overdue.length === 0) return [];
 
-  const heldSince = findHeldSince(holder.appointedOn);
-  const { count, refusal } = planHolderReminder(overdue, { isRemindedToday, heldSince }, now);
+  const { count, refusal } = planHolderReminder(overdue, holder, now);
   // The units share a row, and its reminder leaves out those who have had their last.
   const replacesExpired = refusal === "enough" && seat !== undefined && hasExpiredMail(unreached);
   const fields = { act: "remind", holder: key, to: returnTo };

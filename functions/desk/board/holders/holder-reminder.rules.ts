@@ -9,13 +9,15 @@ import { seatKey } from "#schemas/work/obligation.ts";
 
 type HolderReminder = { readonly count: number; readonly refusal: "before" | "enough" | undefined };
 
+type RemindedHolder = { readonly isRemindedToday: boolean; readonly appointedOn?: readonly LocalDate[] | undefined };
+
 /** Says how many nominations a reminder to one holder names, or why none goes out. `overdue` are its late counters. */
 export function planHolderReminder(
   overdue: readonly HeldCount[],
-  { isRemindedToday, heldSince }: { readonly isRemindedToday: boolean; readonly heldSince: LocalDate | undefined },
+  { isRemindedToday, appointedOn }: RemindedHolder,
   now: Instant,
 ): HolderReminder {
-  const isOpen = (count: HeldCount) => hasReminderLeft(count, now, heldSince);
+  const isOpen = (count: HeldCount) => hasReminderLeft(count, now, findHeldSince(appointedOn));
   // The oldest nomination in a vote's queue counts the reminders of all.
   const spentVotes = overdue.filter((count) => count.awaited.endsWith("-vote") && !isOpen(count));
   const open = overdue.filter(
@@ -48,11 +50,11 @@ export function planLateReminders(
   const late = selectOverdueToRemind(counts).filter(({ seat }) => seat?.organisationId !== nationalAllianceId);
   return new Map(
     [...Map.groupBy(late, ({ holder }) => holder)].map(([key, overdue]) => {
-      const heldSince = findHeldSince(listFirstDays(key));
+      const appointedOn = listFirstDays(key);
       // On a successor's first day, the recorded reminder may have gone to her predecessor.
-      const isFirstDay = heldSince === toLocalDate(now);
+      const isFirstDay = findHeldSince(appointedOn) === toLocalDate(now);
       const isRemindedToday = !isFirstDay && overdue.some((count) => count.seat && isCountRemindedToday(count, now));
-      return [key, planHolderReminder(overdue, { isRemindedToday, heldSince }, now)];
+      return [key, planHolderReminder(overdue, { isRemindedToday, appointedOn }, now)];
     }),
   );
 }

@@ -54,6 +54,7 @@ describe("a merger of alliances", () => {
     expect(text).toMatch(/Hồ sơ đang xét<\/dt><dd>1</);
     expect(text).toMatch(/Y Lan.*Tiếp tục tại liên minh mới/s);
     expect(text).toMatch(/An kon-tum.*Thôi giữ; An gia-lai bỏ phiếu/s);
+    expect(text).toContain("Khóa API không chuyển theo vai trò");
     expect(text).toContain("Cụm thi đua Tây Nguyên: liên minh mới thay");
     expect(text).toContain("Phiên đã bắt đầu kết thúc với đúng những người đã được mời");
     expect(await findMerger()).toBeUndefined();

@@ -19,7 +19,10 @@ export async function moveEndedUnits({
   // The sweep moves the units of a merger that it has not yet followed.
   const newProvinces = new Map(
     alliances
-      .filter(({ province, followed }) => followed && !alliances.some((one) => one.province === province && isInForce(one, today)))
+      .filter(
+        ({ province, followed }) =>
+          followed && !alliances.some((one) => one.province === province && isInForce(one, today)),
+      )
       .map(({ id, province }) => [province, successors.get(id)?.province]),
   );
   if (newProvinces.size === 0) return;

@@ -8,6 +8,7 @@ import { manageReportConfirmation } from "#functions/nominations/achievement-rep
 import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadWorkOfLink } from "#functions/work/records/load-linked-work.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { copyLink } from "#schemas/auth/link.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -85,6 +86,19 @@ async function confirmAndReadSigner(token: string): Promise<string | undefined> 
 const listTasks = async (token: string) => loadWorkOfLink(deps, (await deps.links.find(token))!);
 
 const moveHoa = (email: string) => forms.correct("admin", "hoa", { email });
+
+it("lists a head's task for her, and not for the successor who has her mailbox", async () => {
+  const listKinds = async () => {
+    const { id: personId } = (await deps.registry.findPersonByEmail(mailbox))!;
+    return (await loadTasks(deps, await forms.viewer(personId))).rows.map(({ kind }) => kind);
+  };
+  await askHead("Y Hoa");
+  expect(await listKinds()).toContain("report");
+
+  await forms.handOver();
+
+  expect(await listKinds()).not.toContain("report");
+});
 
 describe.each([
   ["leaves her mailbox to a successor", () => forms.handOver()],

@@ -1,0 +1,59 @@
+import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
+import { buildMailsForRevisers } from "#functions/nominations/dossier/recipients.ts";
+import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
+import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { loadSuccessors } from "#functions/registry/organisations/load-successors.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { endedUnitReason, hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { mergerReason } from "./transfer-merged.ts";
+
+type EndedUnitDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
+
+const actor = { kind: "system" } as const;
+
+/**
+ * A unit that has ended cannot correct a returned dossier, so its successor takes it, or else it ends. A dossier that
+ * is being considered goes on, and its judges see that the unit has ended. Returns the nomination as stored. Idempotent.
+ */
+export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nomination): Promise<Nomination> {
+  // A press of Submit from the unit's last day still counts.
+  if (nomination.state !== "returned" || isWaiting(nomination.press)) return nomination;
+
+  const now = deps.clock.now();
+  const unit = await deps.registry.findOrganisation(nomination.ownerId);
+  if (!unit || !hasUnitEnded(unit, toLocalDate(now))) return nomination;
+
+  const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
+  if (!stage || stage.answer) return nomination;
+
+  const successor = (await loadSuccessors(deps, unit)).find((one) => !hasUnitEnded(one, toLocalDate(now)));
+  if (successor) return passToSuccessor(deps, { nomination, stage }, unit, successor);
+  // Like any lapse, it waits for the end of a hold.
+  if (isBlocked(nomination)) return nomination;
+
+  const move = { name: "lapse", reason: endedUnitReason } as const;
+  return (await saveMove(deps, { move, before: nomination, stage, actor, at: now })).nomination;
+}
+
+/** The nominee stays as submitted. */
+async function passToSuccessor(
+  deps: EndedUnitDeps,
+  { nomination: before, stage }: PendingStage,
+  unit: Organisation,
+  successor: Organisation,
+): Promise<Nomination> {
+  const seat = { role: "officer", organisationId: successor.id } as const;
+  const by = { actor, at: deps.clock.now(), reason: mergerReason(unit, successor) };
+  const { after, event, stage: moved } = applyReassignment({ ...before, ownerId: successor.id }, stage, seat, by);
+
+  const mails = await buildMailsForRevisers(deps, after, (context) => returnedMail(context, before.visit, by.reason));
+  const saved = await saveEdit(deps, { before, after, events: [event], stage: moved, mails });
+  await deps.mailer.sendQueued(...mails);
+  return saved;
+}

@@ -1,0 +1,13 @@
+import type { Nomination } from "../nominations/nomination.ts";
+import type { LocalDate } from "../primitives.ts";
+import type { Organisation } from "../registry/registry.ts";
+
+/** The `endingReason` of a returned dossier that nobody could resubmit. It is stored, and so must not change. */
+export const endedUnitReason = "Đơn vị đã ngừng hoạt động";
+
+export const hasEndedWithUnit = ({ ending, endingReason }: Pick<Nomination, "ending" | "endingReason">): boolean =>
+  ending === "lapsed" && endingReason === endedUnitReason;
+
+/** An alliance ends only by a merger of provinces, which moves all its dossiers. */
+export const hasUnitEnded = ({ kind, until }: Pick<Organisation, "kind" | "until">, today: LocalDate): boolean =>
+  kind !== "provincial-alliance" && until !== undefined && until < today;

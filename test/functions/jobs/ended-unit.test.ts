@@ -1,0 +1,167 @@
+// @module-tag premerge
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { moveEndedUnits } from "#functions/adapters/dynamodb/migrations/registry/move-ended-units.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import { getAward } from "#schemas/catalogue/awards.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
+import { anAcceptedFile } from "#test/support/a-nomination.ts";
+import { aPerson, aTerm } from "#test/support/a-person.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
+import { anId } from "#test/support/a-session.ts";
+import { deskFixture } from "#test/support/desk-fixture.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
+
+let deps: Awaited<ReturnType<typeof deskFixture>>;
+const id = anId("n", 1);
+const names = { "htx-po-ko": "HTX Pô Kô", "htx-moi": "HTX Sa Thầy Mới" };
+const lastDay = { until: "2022-10-10" };
+
+beforeEach(async () => {
+  deps = await deskFixture();
+  const unit = { id: "htx-moi", kind: "cooperative", name: names["htx-moi"], province: "Kon Tum", from: "2020-01-01" };
+  const roles = [aTerm("moi", "officer", unit.id)];
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit], people: [aPerson("moi")], roles }));
+});
+afterEach(() => deps.close());
+
+function editUnit(organisation: keyof typeof names, fields: Record<string, string>) {
+  const form = new URLSearchParams({ name: names[organisation], place: "", reason: "Theo quyết định", ...fields });
+  return editOrganisation(
+    deps,
+    aSignedInRequest(signedInAs("lan"), { method: "POST", params: { organisation }, form }),
+  );
+}
+
+async function returnDossier(): Promise<void> {
+  const event = { kind: "returned", facts: { stage: "province-review" } } as never;
+  const move = { name: "return", reasons: [{ reason: "Thiếu số liệu." }], event } as const;
+  await recordAnswerAndResume(deps, { nominationId: id, visit: 1, move, actor: { kind: "system" } });
+  await awaitRevision(deps, { nominationId: id, current: 0, visit: 2, taskToken: "revision" });
+}
+
+async function sweepOn(day: string): Promise<void> {
+  deps.setNow(`2022-${day}T03:00:00.000Z`);
+  expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
+}
+
+const listMailsTo = (personId: string) => deps.mails.filter(({ to }) => to.personId === personId);
+
+describe("a dossier that its unit submitted on its last day", () => {
+  it("ends with that reason if it is returned, and nobody is asked or blamed", async () => {
+    await editUnit("htx-po-ko", lastDay);
+    await deps.nominate(1);
+    deps.setNow("2022-10-11T02:00:00.000Z");
+    await returnDossier();
+
+    await sweepOn("10-11");
+    expect(JSON.stringify(deps.resumed.at(-1))).toContain("lapsed");
+    await closeNomination(deps, { nominationId: id, outcome: { outcome: "lapsed" } });
+
+    expect(await deps.nomination(1)).toMatchObject({ ending: "lapsed", endingReason: "Đơn vị đã ngừng hoạt động" });
+    const page = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
+    const texts = [page.text, ...listMailsTo("hoa").map(({ subject, text }) => `${subject} ${text}`)];
+    expect(texts).toHaveLength(2);
+    for (const text of texts) {
+      expect(text).toContain("kết thúc vì đơn vị ngừng hoạt động");
+      expect(text).not.toMatch(/hết hạn|nộp lại kịp|đề nghị mới/iu);
+    }
+  });
+
+  it("stays with its unit through that day, and goes on if it is not returned", async () => {
+    await editUnit("htx-po-ko", lastDay);
+    await deps.nominate(1);
+    await deps.nominate(2);
+    await returnDossier();
+
+    await sweepOn("10-10");
+    expect((await deps.stage(1, 2)).answer).toBeUndefined();
+    await sweepOn("10-11");
+    expect([(await deps.stage(1, 2)).answer, (await deps.stage(2)).answer]).toEqual([{ outcome: "lapsed" }, undefined]);
+  });
+
+  it("passes to the successor, whose officer is told once and can resubmit it", async () => {
+    await editUnit("htx-po-ko", { ...lastDay, heir: names["htx-moi"] });
+    await deps.nominate(1, { achievements: "Doanh thu tăng 20 %." });
+    await returnDossier();
+
+    await sweepOn("10-11");
+    await sweepOn("10-12");
+
+    const before = await deps.nomination(1);
+    expect(before).toMatchObject({ ownerId: "htx-moi", nominee: { organisationId: "htx-po-ko" } });
+    expect(listMailsTo("moi")).toMatchObject([{ kind: "returned", text: expect.stringContaining("Sáp nhập") }]);
+
+    const files = getAward(before.award).required.map((slot) => anAcceptedFile(id, slot));
+    const { version } = await deps.nominations.save({ before, after: before, events: [], files });
+    const [seat] = (await seatChangeDriver(deps).viewer("moi")).seats;
+    const result = await submitDossier(deps, { nominationId: id, seat: seat!, seenVersion: version });
+    expect(result.outcome).toBe("submitted");
+  });
+
+  it("blocks only a change of the unit's last day", async () => {
+    await editUnit("htx-po-ko", lastDay);
+    await deps.nominate(1);
+
+    const moved = await withoutWrites(deps, () => editUnit("htx-po-ko", { until: "2022-10-12" }));
+    const phoned = await editUnit("htx-po-ko", { ...lastDay, phone: "0905 123 456" });
+
+    expect([moved.status, phoned.status]).toEqual([422, 303]);
+    expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe("0905 123 456");
+  });
+});
+
+it("refuses to merge a unit into one that merges into it", async () => {
+  await editUnit("htx-po-ko", { until: "2022-10-31", heir: names["htx-moi"] });
+
+  const reply = await withoutWrites(deps, () => editUnit("htx-moi", { until: "2022-10-31", heir: names["htx-po-ko"] }));
+
+  expect([reply.status, reply.body]).toEqual([422, expect.stringContaining("đã được ghi là sáp nhập vào đơn vị này")]);
+});
+
+describe("a merger of provinces", () => {
+  const findProvince = async (unitId: string) => (await deps.registry.findOrganisation(unitId))?.province;
+
+  beforeEach(async () => {
+    await editUnit("htx-po-ko", { until: "2022-10-09" });
+    const old = await deps.registry.findOrganisations(["lm-kon-tum", "lm-gia-lai"]);
+    const merged = { id: "lm-moi", kind: "provincial-alliance", name: "Liên minh Mới", province: "Gia Lai" };
+    const organisations = [
+      ...old.map((alliance) => ({ ...alliance, until: "2022-10-10" })),
+      { ...merged, from: "2022-10-11", predecessors: ["lm-gia-lai", "lm-kon-tum"] },
+    ];
+    await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+  });
+
+  it("moves a dissolved cooperative too, so that its reviewer still opens it", async () => {
+    await sweepOn("10-11");
+
+    const viewer = await seatChangeDriver(deps).viewer("lan");
+    const reply = await editOrganisation(deps, aSignedInRequest(viewer, { params: { organisation: "htx-po-ko" } }));
+    expect(reply.status).toBe(200);
+    expect([await findProvince("htx-po-ko"), await findProvince("lm-kon-tum")]).toEqual(["Gia Lai", "Kon Tum"]);
+  });
+
+  it("of an earlier release has its dissolved cooperatives moved by the upgrade", async () => {
+    const dissolved = (await deps.registry.findOrganisation("htx-po-ko"))!;
+    await sweepOn("10-11");
+    await deps.registry.saveMergerEffects([dissolved]);
+    expect(await findProvince("htx-po-ko")).toBe("Kon Tum");
+
+    const table = dynamoWorkTable(localConfig.tables.work);
+    await moveEndedUnits({ table, scanner: scanFromStart(), clock: deps.clock });
+
+    expect([await findProvince("htx-po-ko"), await findProvince("lm-kon-tum")]).toEqual(["Gia Lai", "Kon Tum"]);
+  });
+});
