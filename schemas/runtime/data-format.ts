@@ -81,6 +81,7 @@ export const migrations = [
   { name: "separate-thematic-flags", to: 20, scope: "table" },
   { name: "index-phones", to: 20, scope: "table" },
   { name: "move-ended-units", to: 20, scope: "table" },
+  { name: "rekey-queues", to: 20, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

@@ -167,8 +167,8 @@ export type NominationStore = {
   /** Lists the drafts that a person is writing on behalf of cooperatives, oldest first. */
   readonly listDraftsByWriter: (personId: string, cursor?: string) => Lagging<Page<Nomination>>;
   /**
-   * Lists a season's nominations in a stage, longest waiting first. The cluster vote stage is queried by `clusterId`;
-   * without it, only nominations whose cluster is not yet known are returned.
+   * Lists a season's nominations in a stage, longest waiting first and blocked ones last. The cluster vote stage is
+   * queried by `clusterId`; without it, only nominations whose cluster is not yet known are returned.
    */
   readonly listByStage: (
     seasonId: string,

@@ -3,7 +3,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
-import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
@@ -28,8 +28,8 @@ export type TaskSources = {
   readonly listQueue: (seat: Seat, votes: boolean, limit: number) => Lagging<ListedNomination[]>;
   /** Lists a cluster leader's first votes that have passed to the desk's queue. */
   readonly listPassedOnVotes: (leader: Seat, limit: number) => Lagging<ListedNomination[]>;
-  /** Lists the last of a season's nominations that reached the decision's stage on a day, newest first. */
-  readonly listDecisionArrivals: (seasonId: string, day: LocalDate, limit: number) => Lagging<ListedNomination[]>;
+  /** Lists unblocked nominations at the decision's stage that have a counter's season, decision and due date. */
+  readonly listAtDecision: (count: OpenCount, limit: number) => Lagging<ListedNomination[]>;
   /** Lists the newest drafts that a unit is writing itself. */
   readonly listOwnDrafts: (ownerId: string, limit: number) => Lagging<Nomination[]>;
   /** Lists the returned dossiers that one province's office wrote, or else every province's. */

@@ -1,7 +1,6 @@
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isCountBlocked, sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { type CutList, fromPage, none } from "./cut-list.ts";
@@ -47,20 +46,8 @@ async function queryGroup(deps: WorkDeps, group: readonly OpenCount[]): Promise<
   if (awaited !== "decision")
     return fromPage(await deps.nominations.listByStage(seasonId, awaited, { clusterId, limit: maxRowsPerGroup }));
 
-  const earliest = await listUndrafted(deps, first);
-  // A draft takes the dossiers that have arrived by then, so the last day's are the likeliest to be found.
-  const last = group.reduce((latest, count) => (count.since > latest.since ? count : latest));
-  const items = earliest.length === 0 && last !== first ? await listUndrafted(deps, last) : earliest;
+  const items = await deps.taskSources.listAtDecision(first, maxRowsPerGroup);
   return { items, hasMore: items.length < sumCounts(group) };
-}
-
-/** Those that only await a signature share the stage, and have mostly arrived earlier in the day. */
-async function listUndrafted(
-  { taskSources }: WorkDeps,
-  { seasonId, since, decisionId }: OpenCount,
-): Promise<ListedNomination[]> {
-  const arrivals = await taskSources.listDecisionArrivals(seasonId, since, maxRowsPerGroup);
-  return arrivals.filter((one) => one.decisionId === decisionId && !isBlocked(one));
 }
 
 function isGroupWorkOf({ role }: Seat, { awaited, mark, role: holderRole }: OpenCount): boolean {

@@ -1,9 +1,15 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { keys } from "#functions/adapters/dynamodb/keys.ts";
+import { dynamoDataFormat } from "#functions/adapters/dynamodb/migrations/dynamo-data-format.ts";
+import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { showHome } from "#functions/home/show-home.handler.ts";
+import { migrateData } from "#functions/migrations/migrate-data.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";
@@ -54,17 +60,19 @@ it("asks for that draft in another season, although older dossiers there have th
   expect(await deps.rows("desk")).toEqual([expect.stringContaining("HTX Số 207")]);
 });
 
-it("asks the desk to draft again for the dossier of a cancelled decision", async () => {
-  await arriveLater(200, { decisionId: anId("d", 200) });
-  await deps.awaitSignature(200);
-  await deps.decisions.save({ ...(await deps.decisions.find(anId("d", 200)))!, state: "cancelled" });
-  expect(await deps.rows("desk")).toEqual([expect.stringContaining("HTX Số 200")]);
-});
+it.each(["2022-10-08T02:00:00.000Z", "2022-10-09T18:00:00.000Z", "2022-10-10T02:00:00.000Z"])(
+  "asks for the draft of a dossier that was set aside and arrived at %s, also by email",
+  async (since) => {
+    await arriveLater(200, { since, decisionId: anId("d", 200) });
+    await deps.awaitSignature(200);
+    await deps.decisions.save({ ...(await deps.decisions.find(anId("d", 200)))!, state: "cancelled" });
+    expect(await deps.rows("desk")).toEqual([expect.stringMatching(/^Lập quyết định.*HTX Số 200/u)]);
+    expect((await deps.home("desk")).text).not.toContain("chưa hiện ở đây");
 
-it("says that more waits if too many of the same day's dossiers follow it", async () => {
-  await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
-  expect((await deps.home("desk")).text).toContain("chưa hiện ở đây");
-});
+    await sendDailyDigestNow(deps, signedInAs("desk").person);
+    expect(deps.mails.at(-1)?.text).toContain("HTX Số 200");
+  },
+);
 
 it("keeps the desk's home page within its budget", async () => {
   for (let number = 200; number < 310; number += 1) await arriveLater(number);
@@ -80,20 +88,40 @@ it("asks for that draft although a dossier on hold is first in the queue", async
   expect(await deps.rows("desk")).toEqual([expect.stringMatching(/^Lập quyết định.*HTX Số 200/u)]);
 });
 
-it("says that more waits if it finds only a dossier on hold", async () => {
-  await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
-  await arriveLater(201, { objected: deps.clock.now() });
-  expect((await deps.home("desk")).text).toContain("chưa hiện ở đây");
+it("finds a sixth dossier behind five on hold", async () => {
+  for (let number = 201; number <= 205; number += 1) await arriveLater(number, { objected: deps.clock.now() });
+  await arriveLater(206, { since: "2022-10-09T18:00:00.000Z" });
+  expect(await deps.rows("desk")).toEqual([expect.stringMatching(/^Lập quyết định.*HTX Số 206/u)]);
 });
 
-it("asks for a later day's draft if the first day's cannot be found", async () => {
-  await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
-  deps.setNow("2022-10-12T02:00:00.000Z");
-  await arriveLater(201, { due: "2022-10-31T16:59:59.999Z" });
-  expect(await deps.rows("desk")).toEqual([expect.stringMatching(/^Lập quyết định.*ít nhất 1/u)]);
+it("finds a sixth dossier for the council behind five on hold, in a season that the queue does not reach", async () => {
+  for (let number = 201; number <= 262; number += 1) await deps.waitAt(number, "council-vote");
+  const inOtherSeason = { seasonId: "dot-xuat", due: later };
+  for (let number = 301; number <= 305; number += 1)
+    await deps.waitAt(number, "council-vote", { ...inOtherSeason, objected: deps.clock.now() });
+  await deps.waitAt(306, "council-vote", inOtherSeason);
+  expect((await deps.rows("desk")).filter((row) => row.includes("Hội đồng"))).toHaveLength(2);
 });
 
-it("does not say that nothing waits while a dossier is not shown", async () => {
+it("states the earliest deadline of the hidden dossiers, also by email", async () => {
   await arriveLater(200, { since: "2022-10-09T18:00:00.000Z" });
+  for (let number = 201; number <= 206; number += 1) await arriveLater(number, { due: "2022-10-31T16:59:59.999Z" });
+  await sendDailyDigestNow(deps, signedInAs("desk").person);
+  for (const text of [(await deps.home("desk")).text, deps.mails.at(-1)?.text]) {
+    expect(text).toMatch(/28(\/|\s+tháng\s+)10/u);
+    expect(text).not.toMatch(/31(\/|\s+tháng\s+)10/u);
+  }
+});
+
+it("finds a dossier with the keys of format 19 once the upgrade has replaced them", async () => {
+  const { id, due, since } = await arriveLater(200);
+  const table = dynamoWorkTable(localConfig.tables.work);
+  await table.write([{ at: keys.nomination(id), set: { holderSK: `${due}#${id}`, queueSK: `${since}#${id}` } }]);
+  expect(await deps.rows("desk")).toEqual([]);
   expect((await deps.home("desk")).headings[0]).toBe("Có hồ sơ đang chờ");
+
+  const dataFormat = dynamoDataFormat({ table, scanner: tableScanner(localConfig.tables.work) });
+  await dataFormat.writeMarker({ format: 19, writtenBy: "0.18.0", completed: [] });
+  await migrateData({ dataFormat }, { version: "0.19.0", firstUpgrade: false });
+  expect(await deps.rows("desk")).toEqual([expect.stringContaining("HTX Số 200")]);
 });

@@ -8,9 +8,8 @@ import { ListedNomination, listedNominationAttributes, Nomination } from "#schem
 import { StageRecord } from "#schemas/nominations/stage.ts";
 import { CampaignYear } from "#schemas/registry/pledge.ts";
 import { OperationStatus } from "#schemas/runtime/operation.ts";
-import { endOfDay, startOfDay } from "#schemas/values/dates.ts";
 import { SessionSummary } from "#schemas/votes/session.ts";
-import { deskSeat } from "#schemas/work/obligation.ts";
+import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
@@ -23,7 +22,7 @@ import type { WorkTable } from "../work-table.ts";
 import { listObjectionPage } from "./desk-alerts.ts";
 import { dynamoStalls } from "./dynamo-stalls.ts";
 import { listAnsweredIds, listInterruptedIds } from "./province-lists.ts";
-import { passedOnPrefix, taskPartitions } from "./task-keys.ts";
+import { decisionPrefix, passedOnPrefix, taskPartitions } from "./task-keys.ts";
 
 const unexpiredLinks = (email: string, now: string): IndexQuery => ({
   index: "byHolder",
@@ -66,15 +65,13 @@ export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: O
         },
         limit,
       ),
-    listDecisionArrivals: (seasonId, day, limit) =>
+    listAtDecision: (count, limit) =>
       table.queryAllLagging(
         ListedNomination,
         {
-          index: "byQueue",
-          partition: indexPartitions.queueOfStage(seasonId, "decision"),
-          prefix: startOfDay(day),
-          throughPrefix: endOfDay(day),
-          newestFirst: true,
+          index: "byHolder",
+          partition: indexPartitions.holderOfSeat(signingSeat),
+          prefix: decisionPrefix(count),
           projection: listedNominationAttributes(),
         },
         limit,

@@ -11,7 +11,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { encodeCursor, getCursorAttribute } from "../list-cursor.ts";
 import type { IndexQuery } from "../table-query.ts";
 import type { WorkTable } from "../work-table.ts";
-import { taskPartitions } from "./task-keys.ts";
+import { blockedPrefix, taskPartitions } from "./task-keys.ts";
 
 /** The page reads each of these nominations whole, and 100 would exceed its 500 KB. */
 const answersPerPage = 50;
@@ -85,21 +85,20 @@ const queueSearch = { pages: 3, rowsPerPage: 200 };
 export async function listInterruptedIds(table: WorkTable, counts: readonly OpenCount[]): Promise<Id[]> {
   const namedIds = counts.flatMap(({ blockedId }) => blockedId ?? []);
   const unnamed = counts.filter(({ blockedId }) => blockedId === undefined);
-  const byQueue = Map.groupBy(unnamed, (count) => locateInQueue(count).partition);
+  const byQueue = Map.groupBy(unnamed, (count) => locateQueue(count).partition);
   const found = await Promise.all([...byQueue.values()].map((ofQueue) => searchQueue(table, ofQueue, namedIds)));
   return [...new Set([...namedIds, ...found.flat()])];
 }
 
-/** Reads the days on which the counted nominations are sorted, until it has found as many. */
+/** Reads a stage's blocked nominations, or the days on which the returned ones are due, until it has found as many. */
 async function searchQueue(table: WorkTable, counts: readonly OpenCount[], knownIds: readonly Id[]): Promise<Id[]> {
-  const positions = counts.map(locateInQueue);
-  if (!positions[0]) return [];
+  const [first] = counts;
+  if (!first) return [];
 
   const allianceIds = [...new Set(counts.map(({ allianceId }) => allianceId))];
   const query: IndexQuery = {
-    index: positions[0].index,
-    partition: positions[0].partition,
-    ...spanDays(positions.map(({ day }) => day)),
+    ...locateQueue(first),
+    ...(first.awaited === "revision" ? spanDays(counts.map(({ due }) => due)) : { prefix: blockedPrefix }),
     where: [{ attribute: "allianceId", anyOf: allianceIds }],
     projection: Object.keys(HoldRow.shape),
     limit: queueSearch.rowsPerPage,
@@ -121,15 +120,12 @@ async function searchQueue(table: WorkTable, counts: readonly OpenCount[], known
   return ids.slice(0, expected);
 }
 
-function locateInQueue(
-  count: OpenCount,
-): Pick<IndexQuery, "index" | "partition"> & { readonly day: LocalDate | undefined } {
-  const { seasonId, awaited, clusterId, since, due } = count;
+function locateQueue(count: OpenCount): Pick<IndexQuery, "index" | "partition"> {
+  const { seasonId, awaited, clusterId } = count;
   if (awaited !== "revision")
-    return { index: "byQueue", partition: indexPartitions.queueOfStage(seasonId, awaited, clusterId), day: since };
-  if (isProvincial(count))
-    return { index: "byDue", partition: indexPartitions.dueOf("PROVINCIAL-NOMINATIONS"), day: due };
-  return { index: "byQueue", partition: indexPartitions.queueOfReturned(), day: due };
+    return { index: "byQueue", partition: indexPartitions.queueOfStage(seasonId, awaited, clusterId) };
+  if (isProvincial(count)) return { index: "byDue", partition: indexPartitions.dueOf("PROVINCIAL-NOMINATIONS") };
+  return { index: "byQueue", partition: indexPartitions.queueOfReturned() };
 }
 
 /** A held nomination's counter has no due date, so the whole queue is read then. */

@@ -1,7 +1,8 @@
 import { type Link, linkedTaskKinds } from "#schemas/auth/link.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { StageRecord } from "#schemas/nominations/stage.ts";
+import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
+import { isCountBlocked, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { sha256Hex } from "../keys.ts";
 
@@ -22,9 +23,24 @@ export const draftPartition = ({ writing, ownerId }: Nomination): string =>
 /** Starts the sort key of a leader's votes in the desk's queue. It sorts before any date. */
 export const passedOnPrefix = ({ organisationId }: Seat): string => `0#${organisationId}#`;
 
+/**
+ * Starts the sort key of the unblocked nominations that one counter has at the decision's stage. The day comes first,
+ * because the board lists this queue by deadline.
+ */
+export const decisionPrefix = ({ due = "9999", decisionId = "none", seasonId }: OpenCount): string =>
+  `${due}#${decisionId}#${seasonId}#`;
+
 /** Sorts a seat's queue by due date, after the votes that have passed to it. */
-export const buildQueueSortKey = ({ id, due = "9999", wait }: Nomination, holder: Seat): string =>
-  `${holder.role === "cluster-voter" && wait?.passedOn ? passedOnPrefix(holder) : ""}${due}#${id}`;
+export function buildQueueSortKey(nomination: Nomination, holder: Seat): string {
+  const { id, due = "9999", wait } = nomination;
+  const count = toOpenCount(nomination);
+  if (count?.awaited === "decision" && !isCountBlocked(count)) return decisionPrefix(count) + id;
+
+  return `${holder.role === "cluster-voter" && wait?.passedOn ? passedOnPrefix(holder) : ""}${due}#${id}`;
+}
+
+/** Starts the sort key of a blocked nomination in its stage's queue. It sorts after any date. */
+export const blockedPrefix = "BLOCKED#";
 
 /**
  * Marks a nomination whose stage record need not be read to offer it as the next review. Any later save drops the mark,

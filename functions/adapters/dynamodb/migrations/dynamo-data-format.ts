@@ -72,6 +72,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "separate-thematic-flags": separateThematicFlags,
   "index-phones": indexPhones,
   "move-ended-units": moveEndedUnits,
+  "rekey-queues": indexNominations,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

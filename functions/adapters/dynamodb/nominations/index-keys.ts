@@ -1,8 +1,9 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { awaitedSeat } from "#schemas/rules/open-counts.rules.ts";
 import { awaitsDispatch, isOfficeDossier, isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
-import { buildQueueSortKey, draftPartition } from "../desk/task-keys.ts";
+import { blockedPrefix, buildQueueSortKey, draftPartition } from "../desk/task-keys.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { buildDueSortKey } from "./open-nominations.ts";
 
@@ -31,7 +32,7 @@ export const buildIndexKeys = (nomination: Nomination) => ({
   }),
   ...((nomination.state === "in-stage" || nomination.state === "draft") && {
     queuePK: getQueuePartition(nomination),
-    queueSK: `${nomination.since}#${nomination.id}`,
+    queueSK: `${isBlocked(nomination) ? blockedPrefix : ""}${nomination.since}#${nomination.id}`,
   }),
   ...(nomination.state === "returned" &&
     !isProvincial(nomination) && {
