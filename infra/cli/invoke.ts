@@ -5,8 +5,8 @@ import { FolderInUse, lockDataFolder } from "#infra/local/host/data-folder/data-
 import { isServerFolder } from "#infra/local/host/data-folder/server-folder.ts";
 import { readTextFile } from "#infra/local/host/data-folder/state-files.ts";
 import { invokeOnServer } from "#infra/local/host/server/operator-port.ts";
+import { parseJsonFile } from "#infra/parse-json-file.ts";
 import { readArguments } from "#infra/program/command-arguments.ts";
-import { parseJsonFile } from "#schemas/values/decode-text.ts";
 
 const usage = `usage: ${commandLine("invoke")} <${operatorFunctions.join(" | ")}> [JSON file]
 Runs a function on the running server that uses DATA_DIR, and prints its result.`;

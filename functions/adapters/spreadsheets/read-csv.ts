@@ -1,9 +1,8 @@
 import { isUtf8 } from "node:buffer";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { CsvError, parse } from "csv-parse/sync";
 import type { TableSearch } from "#functions/ports/documents.ts";
 import type { Table, TableRow, UnreadableFile } from "#schemas/documents/table.ts";
-import { decodeUnicode, detectUtf16 } from "#schemas/values/decode-text.ts";
-import { detectLegacyFont } from "#schemas/values/legacy-fonts.ts";
 import type { TableBudget } from "./table-limits.ts";
 
 const delimiters = [",", ";", "\t", "|"] as const;
@@ -15,9 +14,12 @@ const sampleChars = 2 ** 17;
 /** Control characters, or the start of a PDF, RTF, HTML or XML document. */
 const otherFormat = /[^\P{Cc}\t-\r\u001a\u0080-\u009f]|^\s*(?:%PDF-|\{\\rtf|<[!?a-z])/iu;
 
-/** Reads the non-empty rows of a CSV file, numbered as a spreadsheet numbers them. */
+/**
+ * Reads the non-empty rows of a CSV file, numbered as a spreadsheet numbers them. The file is UTF-8, or UTF-16 with its
+ * byte order mark: a guessed code page could change a name unnoticed.
+ */
 export function readCsv(bytes: Buffer, { score }: TableSearch, budget: TableBudget): Table | UnreadableFile {
-  const decoded = decodeText(bytes).replace(/^\uFEFF+/u, "");
+  const decoded = legacyHookDecode(bytes).replace(/^\uFEFF+/u, "");
   if (otherFormat.test(decoded.slice(0, 64))) return { outcome: "not-a-table" };
   const invalidAt = decoded.indexOf("\uFFFD");
   if (invalidAt >= 0 && !isUtf8(bytes))
@@ -98,15 +100,3 @@ const detectDelimiter = (text: string, score: TableSearch["score"]): string =>
       return { delimiter, rank: score(toTable(rows)) * 1_000 * sampleRecords + split };
     })
     .reduce((best, next) => (next.rank > best.rank ? next : best)).delimiter;
-
-/** A byte order mark or a Vietnamese letter in UTF-8, seen as Latin-1. */
-const utf8Evidence = /^\u00ef\u00bb\u00bf|\u00e1[\u00ba\u00bb][\u0080-\u00bf]/u;
-
-/** Text that is not Unicode is Windows-1258, unless it reads as a TCVN3 or VNI font. */
-function decodeText(bytes: Buffer): string {
-  const start = bytes.toString("latin1", 0, sampleChars);
-  if (detectUtf16(bytes) || isUtf8(bytes) || utf8Evidence.test(start)) return decodeUnicode(bytes);
-  return detectLegacyFont(start) === undefined
-    ? new TextDecoder("windows-1258").decode(bytes).normalize("NFC")
-    : new TextDecoder("windows-1252").decode(bytes);
-}

@@ -1,7 +1,8 @@
 import { crc32 } from "node:zlib";
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { SAXParser, type Tag } from "sax";
-import { detectUtf16 } from "#schemas/values/decode-text.ts";
 import { InvalidFile } from "../inspection/invalid-file.ts";
+import { localName } from "../inspection/xml-tags.ts";
 import { streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import type { TableBudget } from "./table-limits.ts";
 
@@ -20,8 +21,6 @@ const maxDepth = 64;
 /** Excel's longest cell has 32,767 characters. */
 const maxTextChars = 2 ** 18;
 
-const localName = (name: string): string => name.slice(name.indexOf(":") + 1);
-
 /** Parses a part of a workbook as it is decompressed. Refuses malformed XML and a wrong checksum. */
 export async function streamXml(
   entry: ZipEntry | undefined,
@@ -34,7 +33,7 @@ export async function streamXml(
   let checksum = 0;
   await streamZipEntry(entry, budget.zip, (chunk) => {
     checksum = crc32(chunk, checksum);
-    decoder ??= new TextDecoder(detectUtf16(chunk) ?? "utf-8");
+    decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? "utf-8");
     parser.write(decoder.decode(chunk, { stream: true }));
   });
   // A part without any bytes counts as absent, whereas the parser would refuse it.

@@ -1,10 +1,11 @@
 import { readFileSync } from "node:fs";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { Annotations } from "aws-cdk-lib";
 import type { IFunction } from "aws-cdk-lib/aws-lambda";
 import type { Construct } from "constructs";
+import { parseJsonFile } from "#infra/parse-json-file.ts";
 import { listIgnoredKeys } from "#schemas/registry/ignored-keys.ts";
 import { registryLayoutVersion, RegistryFile } from "#schemas/registry/registry-file.ts";
-import { decodeUnicode, parseJsonFile } from "#schemas/values/decode-text.ts";
 import { DeploymentStep } from "./deployment-step.ts";
 
 const file = new URL("../../../schemas/data/registry.json", import.meta.url);
@@ -12,7 +13,7 @@ const file = new URL("../../../schemas/data/registry.json", import.meta.url);
 /** Loads the registry file whenever a deployment changes the file or the registry's storage layout. */
 export class RegistryLoad extends DeploymentStep {
   constructor(scope: Construct, id: string, { loader }: { readonly loader: IFunction }) {
-    const written = parseJsonFile(decodeUnicode(readFileSync(file)));
+    const written = parseJsonFile(legacyHookDecode(readFileSync(file)));
     const data = RegistryFile.parse(written);
     super(scope, id, {
       handler: loader,

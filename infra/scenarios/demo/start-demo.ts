@@ -4,9 +4,9 @@ import { describeError, StartFailure } from "#infra/local/errors.ts";
 import { readTextFile, writeFileAtomically } from "#infra/local/host/data-folder/state-files.ts";
 import { registryMarkerPath } from "#infra/local/host/data-folder/used-folder.ts";
 import type { Host } from "#infra/local/host/host.ts";
+import { parseJsonFile } from "#infra/parse-json-file.ts";
 import { registryLayoutVersion } from "#schemas/registry/registry-file.ts";
 import { LoadedRegistryCounts } from "#schemas/runtime/steps.ts";
-import { parseJsonFile } from "#schemas/values/decode-text.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import type { UnfinishedDemo } from "./scenarios.ts";
 

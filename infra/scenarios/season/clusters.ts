@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import * as z from "zod";
-import { decodeUnicode } from "#schemas/values/decode-text.ts";
 
 /** A provincial alliance from the base registry. */
 type Alliance = { readonly id: string; readonly name: string; readonly province: string };
@@ -37,7 +37,7 @@ const Registry = z.object({
   ),
 });
 
-const readJson = (path: string): unknown => JSON.parse(decodeUnicode(readFileSync(join(import.meta.dirname, path))));
+const readJson = (path: string): unknown => JSON.parse(legacyHookDecode(readFileSync(join(import.meta.dirname, path))));
 
 /** Returns the provincial alliances that exist on a date, in registry order. */
 const alliancesOn = (day: string): Alliance[] =>

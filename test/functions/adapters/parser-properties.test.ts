@@ -81,7 +81,8 @@ property(
   fc.tuple(records, fc.constantFrom(",", ";", "\t", "|", "xlsx"), fc.constantFrom("utf8", "utf16le")),
   async ([rows, format, encoding]) => {
     const all = [["Danh sách; đợt 1, 2022"], heads, ...rows];
-    const file = format === "xlsx" ? writeSheets({ A: aSheet(all) }) : Buffer.from(toCsv(all, format), encoding);
+    const file =
+      format === "xlsx" ? writeSheets({ A: aSheet(all) }) : Buffer.from(`\uFEFF${toCsv(all, format)}`, encoding);
     const table = await uploadTable(file, peopleTable);
     expect(table.outcome === "read" && table.rows.map(({ text }) => peopleTable.needed.map(text))).toEqual(rows);
     return table.outcome;

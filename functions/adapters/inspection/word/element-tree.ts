@@ -17,7 +17,7 @@ export function parseElementTree(tags: Iterable<XmlTag>, maxElements: number) {
   const ancestors: WordElement[] = [];
   let count = 0;
 
-  for (const { name, kind, markup, attribute, readContent } of dropIgnored(tags)) {
+  for (const { name, kind, markup, attribute, text } of dropIgnored(tags)) {
     if (kind === "close") {
       ancestors.pop();
       if (name === "r") count -= joinLastRuns(ancestors.at(-1)?.children ?? []);
@@ -26,7 +26,7 @@ export function parseElementTree(tags: Iterable<XmlTag>, maxElements: number) {
     if (count === maxElements) return { root: roots[0], count, isTruncated: true };
     if (ancestors.length > maxDepth) throw new InvalidFile("damaged", "xml");
 
-    const element = { name, markup, attribute, text: kind === "open" ? readContent() : "", children: [] };
+    const element = { name, markup, attribute, text: kind === "open" ? text : "", children: [] };
     (ancestors.at(-1)?.children ?? roots).push(element);
     if (kind === "open") ancestors.push(element);
     count += 1;

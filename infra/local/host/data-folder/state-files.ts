@@ -1,15 +1,15 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import * as z from "zod";
-import { decodeUnicode } from "#schemas/values/decode-text.ts";
 import { errorCodeOf, StartFailure } from "../../errors.ts";
 import { renameWithRetries } from "./rename-with-retries.ts";
 
 /** Reads a small text file in UTF-8 or UTF-16. Returns `undefined` if it does not exist. */
 export function readTextFile(path: string): string | undefined {
   try {
-    return decodeUnicode(readFileSync(path));
+    return legacyHookDecode(readFileSync(path));
   } catch (error) {
     if (errorCodeOf(error) === "ENOENT") return undefined;
     throw error;

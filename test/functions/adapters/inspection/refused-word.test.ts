@@ -100,8 +100,8 @@ describe("rejects a Word file that runs code or fetches external content", () =>
     ],
     [
       "a DDE field cut by a comment",
-      withBody(`${fieldChar("begin")}<w:r><w:instrText>D<!-- -->DE c</w:instrText></w:r>`),
-      refused("damaged", "cdata"),
+      withBody(`${fieldChar("begin")}<w:r><w:instrText>D<!-- -->D<![CDATA[E]]> c</w:instrText></w:r>`),
+      refused("active-content", "DDE"),
     ],
     [
       "a field whose name is computed by a nested field",
@@ -114,6 +114,16 @@ describe("rejects a Word file that runs code or fetches external content", () =>
       "a DOCTYPE declaration",
       wordParts([{ name: "word/document.xml", data: '<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>' }]),
       refused("doctype"),
+    ],
+    [
+      "tags that are nested without end",
+      wordParts([{ name: "word/document.xml", data: "<a>".repeat(1_001) + "</a>".repeat(1_001) }]),
+      refused("damaged", "xml"),
+    ],
+    [
+      "a tag with countless attributes",
+      withBody(`<w:p ${Array.from({ length: 1_001 }, (_, index) => `a${index}=""`).join(" ")}/>`),
+      refused("damaged", "xml"),
     ],
     [
       "a part in another encoding",

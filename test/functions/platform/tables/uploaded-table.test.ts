@@ -1,9 +1,10 @@
 // @module-tag premerge
 
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import { parseSheetDate } from "#functions/registry/import/read-sheet.rules.ts";
-import { decodeUnicode, parseJsonFile } from "#schemas/values/decode-text.ts";
+import { parseJsonFile } from "#infra/parse-json-file.ts";
 import { aSheet, editPart, uploadTable, writeSheets } from "./upload-table.ts";
 
 const heads = ["Họ và tên", "Chức vụ, đơn vị công tác", "Tóm tắt thành tích"];
@@ -151,7 +152,7 @@ describe("the rows", () => {
     });
   });
 
-  it("convert legacy fonts", async () => {
+  it("convert legacy fonts in a workbook, but guess no CSV file's encoding", async () => {
     const tcvn3 = ["NguyÔn ThÞ Hång", "Tæ tr\u00adëng", "Gi¶m tiÒn ®iÖn"];
     const expected = {
       rows: [["Nguyễn Thị Hồng", "Tổ trưởng", "Giảm tiền điện"]],
@@ -159,7 +160,7 @@ describe("the rows", () => {
     };
     expect(await read(xlsx([heads, tcvn3]))).toEqual(expected);
     const ansi = Buffer.from(csv([["Hä vµ tªn", "Chøc vô", "Thµnh tÝch"], tcvn3]), "latin1");
-    expect(await read(ansi)).toEqual(expected);
+    expect(await read(ansi)).toMatchObject({ outcome: "encoding", row: 1 });
   });
 
   it("are refused above the limit", async () => {
@@ -211,11 +212,14 @@ describe("a CSV file", () => {
   it.each([
     ...[",", ";", "\t", "|", ", "].map((separator) => [`"${separator}"`, titled(separator)] as const),
     ["a declared separator", `\uFEFFsep=~\r\n${titled("~")}`],
-    ["UTF-16 without a mark", utf16],
+    ["little-endian UTF-16", Buffer.concat([Buffer.of(0xff, 0xfe), utf16])],
     ["big-endian UTF-16", Buffer.concat([Buffer.of(0xfe, 0xff), Buffer.from(utf16).swap16()])],
-    ["Windows-1258", windows1258],
   ] as const)("is read under a title with %s", async (_, file) => {
     expect(await read(file)).toEqual({ rows: people, notes: {} });
+  });
+
+  it("is refused in Windows-1258, with the advice to save it as UTF-8", async () => {
+    expect(await read(windows1258)).toMatchObject({ outcome: "encoding", row: 1 });
   });
 
   const wideHeads = csv([[...heads, "Khen thưởng đã có", "Ghi chú"]]);
@@ -264,7 +268,8 @@ it.each([
 it("reads a registry file as Notepad saves it", () => {
   const text = '\uFEFF{"name":\n"Liên minh"}';
   const utf16 = Buffer.from(text, "utf16le");
-  for (const bytes of [Buffer.from(text), utf16, utf16.subarray(2), Buffer.from(utf16).swap16()])
-    expect(parseJsonFile(decodeUnicode(bytes))).toEqual({ name: "Liên minh" });
-  expect(() => parseJsonFile(decodeUnicode(Buffer.from(text.slice(1), "latin1")))).toThrow("Line 2");
+  for (const bytes of [Buffer.from(text), utf16, Buffer.from(utf16).swap16()])
+    expect(parseJsonFile(legacyHookDecode(bytes))).toEqual({ name: "Liên minh" });
+  expect(() => parseJsonFile(legacyHookDecode(Buffer.from(text.slice(1), "latin1")))).toThrow("Line 2");
+  expect(() => parseJsonFile(legacyHookDecode(utf16.subarray(2)))).toThrow("save the file as UTF-8");
 });

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from "node:http";
-import { decodeUnicode } from "#schemas/values/decode-text.ts";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import type { Invoke } from "../../functions/invocation.ts";
 import { readLimitedBody } from "../limited-body.ts";
 import { jsonReply, type Reply } from "../reply.ts";
@@ -21,7 +21,7 @@ export function createInvokeApi({ invoke, invokeAsync }: InvokeApiDeps) {
     if (request.method !== "POST") return errorReply(405, "MethodNotAllowedException", "POST only");
     const body = await readLimitedBody(request, maxPayloadBytes);
     if (!body) return errorReply(413, "RequestTooLargeException", `over ${maxPayloadBytes} bytes`);
-    const payload = decodeUnicode(body);
+    const payload = legacyHookDecode(body);
     if (!isJson(payload)) {
       return errorReply(400, "InvalidRequestContentException", "Could not parse request body into json");
     }
