@@ -19,7 +19,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { confirmOthersOfAnswer } from "./confirm-together.ts";
-import { prepareCorrection } from "./correction/confirm-correction.ts";
+import { isNewNumberTaken, prepareCorrection, renumberDossiers } from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
   type EntryAction,
@@ -127,6 +127,7 @@ async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: Viewed
     if (refusal) return refusal;
   }
   if (move.action === "confirm") {
+    if (await isNewNumberTaken(deps, entry)) return showAgain(request, viewed, { problem: "numberTaken" });
     // This entry's page offers to confirm the rest, so it is confirmed last.
     const hasMoreToConfirm =
       (await includesOtherLines(deps, request, entry)) && !(await confirmOthersOfAnswer(deps, viewer, entry));
@@ -190,19 +191,20 @@ async function recordMove(
 ): Promise<void> {
   const act = { by: viewer.person, at: deps.clock.now(), ...explanation };
   const mark = action === "confirm" && (await markIfInRegistryFile(deps, entry));
-  const next = { ...entry, ...mark, state, [recordedAs]: act };
+  const moved = { ...entry, ...mark, state, [recordedAs]: act };
+  const actor = actorFromSeat(findOverseerSeat(viewer, scope) ?? seat);
+  const correction = await prepareCorrection(deps, moved, actor);
+  const next = { ...(correction?.entry ?? moved), state };
 
   const recipients = await (action === "send" ? listConfirmers(deps, scope, next) : listAuthors(deps, scope, next));
   const mails = recipients
     .filter(({ id }) => id !== viewer.person.id)
     .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
 
-  const actor = actorFromSeat(findOverseerSeat(viewer, scope) ?? seat);
-  const correction = await prepareCorrection(deps, next, actor);
-  await deps.earlierAwards.save(correction ? { ...next, source: correction.source } : next, {
+  await deps.earlierAwards.save(next, {
     actor,
     correction: correction?.effects,
-    facts: { name: summariseEntry(entry, scope.unit), organisation: entry.organisationId, ...explanation },
+    facts: { name: summariseEntry(next, scope.unit), organisation: entry.organisationId, ...explanation },
     mails,
     nextInLine: correction?.nextInLine ?? (await findNextInLine(deps, entry)),
     precondition: async () => {
@@ -212,6 +214,7 @@ async function recordMove(
   });
 
   await markVoidedGrant(deps, next);
+  await renumberDossiers(deps, next);
   await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
   if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
 }

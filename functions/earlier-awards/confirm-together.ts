@@ -7,7 +7,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { extendCorrection } from "./correction/build-correction.ts";
-import { prepareCorrection } from "./correction/confirm-correction.ts";
+import { isNewNumberTaken, prepareCorrection } from "./correction/confirm-correction.ts";
 import { findConfirmerSeat, summariseEntry } from "./earlier-award.rules.ts";
 import { findRecordedDuplicate, loadUnitScope, markIfInRegistryFile } from "./load-entries.ts";
 import { findNextInLine, loadUncorrectedLines, loadWaitingTogether } from "./paper-lines.ts";
@@ -52,12 +52,12 @@ async function confirmEntry(deps: ConfirmDeps, viewer: Judge, entry: EarlierAwar
   const unit = entry && (await deps.registry.findOrganisation(entry.organisationId));
   if (entry?.state !== "waiting" || !unit) return false;
   const seat = findConfirmerSeat(viewer, await loadUnitScope(deps, unit), entry);
-  if (!seat || (await findRecordedDuplicate(deps, entry))) return false;
+  if (!seat || (await findRecordedDuplicate(deps, entry)) || (await isNewNumberTaken(deps, entry))) return false;
   const actor = actorFromSeat(seat);
   const answered = { by: viewer.person, at: deps.clock.now() };
   const next = { ...entry, ...(await markIfInRegistryFile(deps, entry)), state: "confirmed", answered } as const;
   const correction = await prepareCorrection(deps, next, actor);
-  await deps.earlierAwards.save(correction ? { ...next, source: correction.source } : next, {
+  await deps.earlierAwards.save(correction?.entry ?? next, {
     actor,
     correction: correction?.effects,
     facts: { name: summariseEntry(entry, unit), organisation: unit.id },

@@ -5,8 +5,10 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
+import { isUncorrected } from "./correction/correction.rules.ts";
 import { findConfirmerSeat, type PaperLine, type UnitScope } from "./earlier-award.rules.ts";
 import { loadUnitScopes } from "./load-entries.ts";
 
@@ -37,19 +39,39 @@ export async function findNextInLine(
   return next && { ...next, source: entry.source };
 }
 
+type CorrectedLine = { readonly submissionId: Id; readonly line: number };
+type OtherLine = { readonly line: number; readonly entry: EarlierAward };
+
 /** Loads the entries of a submission's other granted lines that cite a paper today, in their order. */
-export async function loadLinesCiting(
-  { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
-  { submissionId, line }: { readonly submissionId: Id; readonly line: number },
+export const loadLinesCiting = (
+  deps: Pick<Deps, "earlierAwards" | "submissions">,
+  corrected: CorrectedLine,
   paper: NumberAndDate,
-): Promise<{ readonly line: number; readonly entry: EarlierAward }[]> {
+): Promise<OtherLine[]> => loadOtherLines(deps, corrected, (cited) => isSamePaper(cited, paper));
+
+/** Loads the lines of a correction of a whole paper that still cite the old number or date. */
+export async function loadUncorrectedLines(
+  deps: Pick<Deps, "earlierAwards" | "submissions">,
+  entry: EarlierAward,
+): Promise<OtherLine[]> {
+  if (!entry.corrects?.wholePaper) return [];
+  return await loadOtherLines(deps, entry.corrects, (cited, submission) => isUncorrected(cited, entry, submission));
+}
+
+async function loadOtherLines(
+  { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
+  { submissionId, line }: CorrectedLine,
+  isWanted: (cited: NumberAndDate, submission: ProvinceSubmission) => boolean,
+): Promise<OtherLine[]> {
   const [submission, answers] = await Promise.all([
     submissions.find(submissionId),
     submissions.listAnswers(submissionId),
   ]);
+  if (!submission) return [];
+
   const grants = [...mapAnsweredLines(answers).values()].flatMap(({ entry, granted, answer }) => {
-    const organisationId = submission?.entries[entry]?.nominee?.organisationId;
-    const isCiting = entry !== line && granted && organisationId !== undefined && isSamePaper(answer, paper);
+    const organisationId = submission.entries[entry]?.nominee?.organisationId;
+    const isCiting = entry !== line && granted && organisationId !== undefined && isWanted(answer, submission);
     return isCiting ? { line: entry, id: granted.earlierAwardId, organisationId } : [];
   });
   const found = new Map((await earlierAwards.findMany(grants)).map((one) => [one.id, one]));
@@ -58,13 +80,6 @@ export async function loadLinesCiting(
     return entry ? { line: grant.line, entry } : [];
   });
 }
-
-/** Loads the lines of a correction of a whole paper that still cite the old number or date. */
-export const loadUncorrectedLines = async (
-  deps: Pick<Deps, "earlierAwards" | "submissions">,
-  { corrects }: EarlierAward,
-): ReturnType<typeof loadLinesCiting> =>
-  corrects?.wholePaper && corrects.before.paper ? await loadLinesCiting(deps, corrects, corrects.before.paper) : [];
 
 export async function describeLines(
   deps: LineDeps,

@@ -84,7 +84,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
     "Trình khen thưởng": lines`
       Ở trang ${page.submissions}, ghi người ký, để trống số, bấm ${button.submission.prepare.act}. Chỉ ghi số và ngày ở bước này nếu đã có số trước khi ký.
       Lập hai tờ trình riêng: một gửi Ủy ban nhân dân, một gửi Liên minh HTX Việt Nam.
-      Trình ký, xin văn thư cấp số, rồi tải bản đã ký và biên bản họp Hội đồng lên. Ghi đúng số và ngày vì không sửa lại được, bấm ${button.submission.issue.act}.
+      Trình ký, xin văn thư cấp số, rồi tải bản đã ký và biên bản họp Hội đồng lên. Ghi số và ngày, bấm ${button.submission.issue.act}.
       Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản.`,
     "Ghi nhận trả lời": lines`
       Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên, bấm ${button.answer.act}.
@@ -164,7 +164,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
     "Propose awards": lines`
       At ${page.submissions}, enter the signer, leave the number empty and press ${button.submission.prepare.act}. Enter a number and date here only if you have them before it is signed.
       Prepare one submission for the People’s Committee, and another for the national Alliance.
-      Have it signed and numbered, and upload it with the council’s minutes. Enter its number and date, which cannot be corrected later, and press ${button.submission.issue.act}.
+      Have it signed and numbered, and upload it with the council’s minutes. Enter its number and date, and press ${button.submission.issue.act}.
       Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing.`,
     "Record the answer": lines`
       When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name and press ${button.answer.act}.

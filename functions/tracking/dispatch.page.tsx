@@ -4,6 +4,7 @@ import {
   formatSubmissionName,
   submissionFactMessages,
 } from "#functions/nominations/dossier/submission-facts.messages.ts";
+import { citeProvinceSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -42,8 +43,11 @@ export function DispatchActions({ nomination, trace }: NominationView) {
 /** Renders to whom a nomination was sent, and then what they answered. */
 export function Proposed({ nomination, is }: NominationView) {
   const { language } = usePageContext();
-  const { provinceSubmission: submission, voidedGrantId } = nomination;
-  const answer = citeGrantorAnswer(nomination);
+  const { voidedGrantId } = nomination;
+  const submission = citeProvinceSubmission(nomination);
+  const recorded = citeGrantorAnswer(nomination);
+  // A decision is its own answer, and its corrected number holds for a line that the correction left out too.
+  const answer = recorded && submission?.kind === "decision" ? submission : recorded;
   const { grantedNext, notGrantedNext, voidedNext, voidedWhy } = submissionFactMessages[language];
   const title = formatCurrentEnding(nomination, language);
 

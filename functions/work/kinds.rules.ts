@@ -10,6 +10,7 @@ import { duplicateWork, freezeWork, lateAwardRefusalWork } from "#functions/nomi
 import {
   answerWork,
   dispatchWork,
+  renumberingWork,
   submissionWork,
 } from "#functions/nominations/province-submission/submission-work.rules.ts";
 import { questionWork, unitQuestionWork } from "#functions/nominations/questions/question-work.rules.ts";
@@ -60,7 +61,7 @@ const kinds: {
   questions: [unitQuestionWork],
   join: [joinWork],
   earlierAward: [earlierAwardWork],
-  submission: [answerWork],
+  submission: [answerWork, renumberingWork],
   pledge: [pledgeWork],
   season: [openSeasonWork],
   provinceSetup: [provinceSetupWork],

@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
-import { Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
+import { DecisionNumber, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
 import { NumberAndDate } from "../submissions/submission-reference.ts";
 
@@ -50,6 +50,8 @@ export const EarlierAward = z.object({
       }),
       /** Its confirmation gives its number and date to every granted line that cites `before.paper`. */
       wholePaper: z.literal(true).optional(),
+      /** Its confirmation gives the alliance's own decision this number, and the entry's date. */
+      renumbers: DecisionNumber.optional(),
       /** Who recorded the line, if it still waited and its corrector could not have confirmed it. */
       recorder: Act.optional(),
     })

@@ -52,6 +52,7 @@ export type EventFacts = {
     stage?: string;
     kind?: string;
   };
+  "submission-renumbered": Record<"submissionNumber" | "date" | "reason", string> & { kind?: string };
   granted: GrantorAnswer;
   "not-granted": GrantorAnswer;
   "answer-corrected": GrantorAnswer & { formerName?: string; reason: string };

@@ -50,6 +50,7 @@ export const EventKind = z.enum([
   "not-granted",
   /** Two people corrected the recorded name or award. */
   "answer-corrected",
+  "submission-renumbered",
   "stage-escalated",
   "returned",
   "rejected",

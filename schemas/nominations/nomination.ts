@@ -171,6 +171,11 @@ export const Nomination = z.object({
     .optional(),
   /** The province's submission that lists it. */
   provinceSubmission: SubmissionReference.optional(),
+  /**
+   * The corrected number and date of that submission. No hash covers this copy, so `verify` compares it with the
+   * chain. Read it through `citeProvinceSubmission`.
+   */
+  renumbered: NumberAndDate.extend({ revision: PositiveInt }).optional(),
   grantorAnswer: GrantorAnswer.optional(),
   /** The earlier award that the answer created, once it is refused or withdrawn as a mistake. */
   voidedGrantId: Id.optional(),

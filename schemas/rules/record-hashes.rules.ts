@@ -29,6 +29,8 @@ const bookkeepingFields = [
   // Only repeat an amendment or a confirmed entry, with which `verify` compares them.
   "correction",
   "amendedLine",
+  // Only repeats an event, with which `verify` compares it.
+  "renumbered",
   // Only repeat an event and the ending of another nomination.
   "resubmittedTo",
   "renominates",

@@ -16,6 +16,7 @@ import {
   PositiveInt,
   Slug,
 } from "../primitives.ts";
+import { Account, Seat } from "../registry/registry.ts";
 import { sum } from "../values/sum.ts";
 import { CertificateClaims, SubmissionCitation, SubmissionKind } from "./submission-reference.ts";
 
@@ -48,6 +49,15 @@ const SubmissionEntry = z.object({
   alsoIn: SubmissionCitation.partial({ number: true }).optional(),
 });
 export type SubmissionEntry = z.infer<typeof SubmissionEntry>;
+
+/** A correction of the number and date under which a paper was filed. */
+const Renumbering = z.object({
+  number: DecisionNumber,
+  date: LocalDate,
+  reason: NonEmptyString,
+  proposed: z.object({ by: Account, at: Instant }),
+});
+export type Renumbering = z.infer<typeof Renumbering>;
 
 /**
  * A paper that an alliance draws for nominees of one season, signs outside the system and uploads. It is `issuing`
@@ -107,10 +117,28 @@ export const ProvinceSubmission = z.object({
       minutes: z.array(SubmissionFile),
     })
     .optional(),
+  /** The correction that awaits a second person from the `asked` seat. A decision's waits as a line's correction. */
+  renumbering: Renumbering.extend({ asked: Seat }).optional(),
+  /**
+   * The last confirmed correction. `number` and `date` stay as filed, because the dossiers' chains hash them. Read it
+   * through `getStandingNumber`.
+   */
+  renumbered: Renumbering.extend({
+    confirmed: z.object({ by: Account, as: Actor, at: Instant }),
+    revision: PositiveInt,
+  }).optional(),
   createdAt: Instant,
   version: NonNegativeInt,
 });
 export type ProvinceSubmission = z.infer<typeof ProvinceSubmission>;
+
+type NumberFields = Pick<ProvinceSubmission, "date" | "number">;
+
+/** Returns a paper's number and date as they stand after any correction. */
+export function getStandingNumber(paper: NumberFields & Pick<ProvinceSubmission, "renumbered">): NumberFields {
+  const { number, date } = paper.renumbered ?? paper;
+  return { number, date };
+}
 
 /** Whether a paper still lacks its number and date. */
 export const isBlankPaper = ({ number }: Pick<ProvinceSubmission, "number">): boolean => number === undefined;

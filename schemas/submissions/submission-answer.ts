@@ -12,7 +12,7 @@ import {
   PositiveInt,
   Slug,
 } from "../primitives.ts";
-import { Person } from "../registry/registry.ts";
+import { Account, Person } from "../registry/registry.ts";
 import type { ProvinceSubmission } from "./province-submission.ts";
 import { isSamePaper, type NumberAndDate } from "./submission-reference.ts";
 
@@ -110,5 +110,7 @@ export const AwaitedAnswer = z.object({
   since: Instant,
   /** Instead, the paper or an answer is saved, but not yet entered in all its records. */
   isUnfinished: z.literal(true).optional(),
+  /** Instead, this person's correction of its number awaits a second person, who sits at `allianceId`. */
+  renumbering: z.object({ by: Account, issuer: NonEmptyString }).optional(),
 });
 export type AwaitedAnswer = z.infer<typeof AwaitedAnswer>;

@@ -56,6 +56,10 @@ export type SubmissionReference = z.infer<typeof SubmissionReference>;
 /** What the check of a signed paper found. Without certificates and doubts, the paper is a scan. */
 export type SignatureVerdict = Pick<SubmissionReference, "certificates" | "doubts">;
 
+/** Whether the upload is the drawn PDF itself, with digital signatures. */
+export const isSignedOnDrawnFile = ({ certificates, doubts }: SignatureVerdict): boolean =>
+  doubts ? !doubts.includes("not-compared") : certificates.length > 0;
+
 /** A grantor's answer to one nomination. Without `award` it is a refusal. */
 export const GrantorAnswer = SubmissionCitation.extend({ award: AwardCodeSchema.optional() });
 export type GrantorAnswer = z.infer<typeof GrantorAnswer>;

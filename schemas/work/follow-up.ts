@@ -9,7 +9,7 @@ export const FollowUpKind = z.enum([
   "cancelled-decision",
   // The id of a meeting whose record was sent, returned or confirmed.
   "answered-meeting",
-  // The id of a submission whose signed copy or answer was recorded.
+  // The id of a submission whose signed copy, answer or corrected number was recorded.
   "recorded-paper",
   // The id of a session whose reminder had more emails than its transaction.
   "reminded-voters",

@@ -11,6 +11,7 @@ type Condition =
   | { readonly state: string; readonly version?: number | undefined }
   | { readonly at: string }
   | { readonly until: string | undefined }
+  | { readonly id: undefined }
   | { readonly continuedBy: undefined };
 
 /** A value that only one row may have, such as a person's email address. */

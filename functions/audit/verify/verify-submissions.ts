@@ -1,5 +1,8 @@
 import { checkUploads } from "#functions/nominations/province-submission/check-uploads.ts";
-import { buildSubmissionReference } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import {
+  buildSubmissionReference,
+  citeSubmission,
+} from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
@@ -45,7 +48,7 @@ async function verifySubmission(
     return { checked: `Submission ${id}.`, differences: [why] };
   }
   return {
-    checked: `Submission ${reference.number} of ${reference.issuer} (${id}): record compared with the audit chains, files read and their digests recomputed. ${describeSigning(reference)}.`,
+    checked: `Submission ${citeSubmission(submission).number} of ${reference.issuer} (${id}): record compared with the audit chains, files read and their digests recomputed. ${describeSigning(reference)}.`,
     differences: [
       ...records.flatMap((record) => {
         const { nominee, provinceSubmission } = record.nomination;
@@ -60,12 +63,25 @@ async function verifySubmission(
             recorded: canonicalJson(provinceSubmission),
             found: canonicalJson(reference),
           },
+          ...compareRenumbering(record, submission),
         ]);
       }),
       ...(await diffFiles(deps, submission)),
       ...(await diffSignatures(deps, submission)),
     ],
   };
+}
+
+/** No hash covers a corrected number, so the paper's and the dossier's are each compared with the dossier's chain. */
+function compareRenumbering({ nomination, events }: NominationRecord, submission: ProvinceSubmission) {
+  const facts = events.findLast(({ kind }) => kind === "submission-renumbered")?.facts;
+  const recorded = facts && `${facts["submissionNumber"]} ${facts["date"]}`;
+  const copies = { submission: submission.renumbered && citeSubmission(submission), dossier: nomination.renumbered };
+  return Object.entries(copies).map(([place, copy]) => ({
+    what: `${nomination.nominee.name}: corrected number of the submission, on the ${place}`,
+    recorded,
+    found: copy && `${copy.number} ${copy.date}`,
+  }));
 }
 
 function describeSigning({ certificates, doubts }: SignatureVerdict): string {

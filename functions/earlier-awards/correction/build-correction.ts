@@ -4,11 +4,12 @@ import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry, isVoided, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { Id } from "#schemas/primitives.ts";
+import type { DecisionNumber, Id } from "#schemas/primitives.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
-import { isSamePaper, type NumberAndDate, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
+import { type NumberAndDate, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { findConfirmerSeat } from "../earlier-award.rules.ts";
 import { loadUnitScope } from "../load-entries.ts";
+import { citeCorrectedPaper, isUncorrected } from "./correction.rules.ts";
 
 type BuildDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 
@@ -49,13 +50,14 @@ export type Change = NumberAndDate & {
   readonly award: AwardCode;
   readonly entered: EarlierAward["entered"];
   readonly isForWholePaper?: boolean | undefined;
+  readonly renumbers?: DecisionNumber | undefined;
 };
 
 /** Builds the draft that corrects a line, with its paper's scan. */
 export async function buildCorrection(
   deps: BuildDeps,
   { submission, year, nominee, line, scope, old, earlier }: RecordedLine,
-  { name, award, number, date, entered, isForWholePaper }: Change,
+  { name, award, number, date, entered, isForWholePaper, renumbers }: Change,
 ): Promise<EarlierAward> {
   const paper = paperIfDifferent(line.answer, { number, date });
   // Otherwise a recorder could have her own line confirmed, by confirming a friend's correction of it.
@@ -81,7 +83,8 @@ export async function buildCorrection(
       line: line.entry,
       award,
       before: { name: line.name, ...(old && { award: line.granted?.award, entryId: old.id }), ...paper },
-      ...(isForWholePaper && paper.paper && { wholePaper: true }),
+      ...(isForWholePaper && (paper.paper ?? renumbers) !== undefined && { wholePaper: true }),
+      ...(renumbers !== undefined && { renumbers }),
       ...(isUnchecked && { recorder: old.entered }),
     },
     ...markIfExtra(await deps.registry.findSeason(submission.seasonId)),
@@ -96,13 +99,17 @@ export async function buildCorrection(
  */
 export async function extendCorrection(
   deps: BuildDeps,
-  { corrects, number, date, entered, sent }: EarlierAward,
+  entry: EarlierAward,
   { line: index }: { readonly line: number },
 ): Promise<EarlierAward | undefined> {
+  const { corrects, entered, sent } = entry;
   const recorded = corrects && (await findRecordedLine(deps, corrects.submissionId, index));
   if (!recorded?.old || isVoided(recorded.old) || recorded.earlier.some(isOpenEntry)) return undefined;
   const { name, granted, answer } = recorded.line;
-  if (!granted || !corrects?.before.paper || !isSamePaper(answer, corrects.before.paper)) return undefined;
-  const draft = await buildCorrection(deps, recorded, { name, award: granted.award, number, date, entered });
+  if (!granted || !isUncorrected(answer, entry, recorded.submission)) return undefined;
+
+  // The first line that is confirmed takes a decision's new number, so that none cites a number which it then fails to get.
+  const paper = { ...citeCorrectedPaper(entry, recorded.submission), renumbers: corrects?.renumbers };
+  const draft = await buildCorrection(deps, recorded, { name, award: granted.award, ...paper, entered });
   return { ...draft, state: "waiting", ...(sent && { sent }) };
 }

@@ -2,22 +2,30 @@ import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { checkEdit } from "#functions/nominations/lifecycle/edit.rules.ts";
 import { correctedAnswerMail } from "#functions/nominations/province-submission/answers/answer.mails.ts";
+import { startWriteBudget } from "#functions/nominations/province-submission/answers/apply-answer.ts";
+import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { finishRenumbering } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
+import { applyRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
+import type { NumberChange } from "#functions/ports/nominations/submissions.ts";
 import type { CorrectionEffects } from "#functions/ports/registry/earlier-awards.ts";
 import { isVoided, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { Account } from "#schemas/registry/registry.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
-import { paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
+import { isSamePaper, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { findNextInLine } from "../paper-lines.ts";
 
 type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "publicUrl" | "registry" | "submissions">;
 
 type Confirmation = {
-  readonly source: EarlierAward["source"];
+  /** The entry as it is saved. */
+  readonly entry: EarlierAward;
   /** The replaced entry may still wait, and stand for its whole list. */
   readonly nextInLine: EarlierAward | undefined;
   readonly effects: CorrectionEffects;
@@ -29,7 +37,7 @@ export async function prepareCorrection(
   entry: EarlierAward,
   actor: Actor,
 ): Promise<Confirmation | undefined> {
-  const { id, corrects, answered, state, nominee: name, nomineeKind, number, date, issuer } = entry;
+  const { id, corrects, answered, state, nominee: name, nomineeKind, issuer } = entry;
   if (!corrects || !answered || state !== "confirmed") return undefined;
 
   const { submissionId, line, award, before } = corrects;
@@ -39,6 +47,10 @@ export async function prepareCorrection(
     before.entryId === undefined ? undefined : deps.earlierAwards.find(before.entryId),
   ]);
   if (!submission) throw new NotFound(`Entry ${id} corrects submission ${submissionId}, which was not found`);
+
+  const paper = buildNumberChange(submission, entry, { ...answered, as: actor });
+  const standing = mapAnsweredLines(answers).get(line)?.answer;
+  const { number, date } = citeLine(paper?.after ?? submission, entry);
 
   const answer: SubmissionAnswer = {
     id: id.replace("e-", "a-"),
@@ -51,7 +63,7 @@ export async function prepareCorrection(
     outcomes: [{ entry: line, name, nomineeKind, granted: { award, earlierAwardId: id } }],
     recorded: { ...answered, as: actor },
     state: "recorded",
-    revision: (mapAnsweredLines(answers).get(line)?.answer.revision ?? 0) + 1,
+    revision: (standing?.revision ?? 0) + 1,
   };
 
   const nominationId = submission.entries[line]?.nominationId;
@@ -64,11 +76,49 @@ export async function prepareCorrection(
     ? await buildDossierChange(deps, nomination, answer, { name, award }, explanation)
     : undefined;
 
+  const formerPaper = standing && paperIfDifferent(standing, answer);
   return {
-    source: { submissionId, answerId: answer.id, isFirst: true },
+    entry: {
+      ...entry,
+      number,
+      date,
+      corrects: { ...corrects, before: { ...before, ...formerPaper } },
+      source: { submissionId, answerId: answer.id, isFirst: true },
+    },
     nextInLine,
-    effects: { replaced: old && markReplaced(old, id, answered), answer, dossier },
+    effects: { replaced: old && markReplaced(old, id, answered), answer, dossier, paper },
   };
+}
+
+/** Builds a decision's change of number, unless another line of the same correction has made it. */
+function buildNumberChange(
+  before: ProvinceSubmission,
+  entry: EarlierAward,
+  { by, as, at }: SubmissionAnswer["recorded"],
+): NumberChange | undefined {
+  const { corrects, date, entered } = entry;
+  if (corrects?.renumbers === undefined || isSamePaper(entry, citeSubmission(before))) return undefined;
+
+  const proposed = { by: Account.parse(entered.by), at: entered.at };
+  const renumbering = { number: corrects.renumbers, date, reason: entered.reason ?? "", proposed };
+  return { before, after: applyRenumbering(before, renumbering, { by: Account.parse(by), as, at }), at };
+}
+
+/** Whether another paper has taken the number that a correction would give its decision. */
+export async function isNewNumberTaken(
+  { submissions }: Pick<Deps, "submissions">,
+  { corrects, date }: EarlierAward,
+): Promise<boolean> {
+  if (corrects?.renumbers === undefined) return false;
+  const submission = await submissions.find(corrects.submissionId);
+  return submission !== undefined && submissions.isNumberTaken({ ...submission, number: corrects.renumbers, date });
+}
+
+/** Gives a decision's dossiers the number that a confirmed correction gave it. The sweep finishes what is left. */
+export async function renumberDossiers(deps: ConfirmDeps, { corrects, state }: EarlierAward): Promise<void> {
+  if (corrects?.renumbers === undefined || state !== "confirmed") return;
+  const submission = await deps.submissions.find(corrects.submissionId);
+  if (submission) await finishRenumbering(deps, submission, startWriteBudget(deps));
 }
 
 /** An entry that was refused or withdrawn keeps that state. Any other is withdrawn by the confirmation. */

@@ -1,4 +1,5 @@
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
+import { citeLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
@@ -23,7 +24,7 @@ type Props = CorrectedLine & {
 export function CorrectionPage({ unit, submission, line, others, isPaperOnly, form, openId }: Props) {
   const { language } = usePageContext();
   const messages = correctionMessages[language];
-  const citation = formatAnswerCitation(line.answer, language);
+  const citation = formatAnswerCitation({ ...line.answer, ...citeLine(submission, line.answer) }, language);
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />

@@ -1,24 +1,46 @@
 import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
+import {
+  citeLine,
+  formatSubmissionNumber,
+} from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { renumberingFields } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
+import { isOpenEntry } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
-import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
+import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import type { PaperLine } from "../earlier-award.rules.ts";
 import { correctionMessages } from "./correction.messages.ts";
 
-/** An alliance's own decision has its number printed on it. A refused line keeps its citation, because every correction grants. */
-export const asksPaper = ({ kind }: ProvinceSubmission, { granted }: AnsweredLine): boolean =>
-  kind === "proposal" && granted !== undefined;
+/** A refused line keeps its citation, because every correction grants. */
+export const asksPaper = ({ granted }: AnsweredLine): boolean => granted !== undefined;
+
+/**
+ * The number and date that a correction gives. Unless it is about to renumber a decision, it follows that decision,
+ * which another correction may have renumbered since.
+ */
+export function citeCorrectedPaper(entry: EarlierAward, submission: ProvinceSubmission): NumberAndDate {
+  const { number, date, corrects } = entry;
+  return corrects?.renumbers !== undefined && isOpenEntry(entry) ? { number, date } : citeLine(submission, entry);
+}
+
+/** Whether a correction of a whole paper has yet to reach a line that cites `cited`. */
+export function isUncorrected(cited: NumberAndDate, entry: EarlierAward, submission: ProvinceSubmission): boolean {
+  if (submission.kind === "decision") return !isSamePaper(cited, citeCorrectedPaper(entry, submission));
+  const former = entry.corrects?.before.paper;
+  return former !== undefined && isSamePaper(cited, former);
+}
 
 export type CorrectedLine = {
   readonly submission: ProvinceSubmission;
   readonly line: AnsweredLine;
-  /** The other granted lines that cite the same paper. */
+  /** The other granted lines that cite the same answer. A decision's are corrected without asking. */
   readonly others: readonly PaperLine[];
   /** The viewer may correct only the number and date. */
   readonly isPaperOnly: boolean;
@@ -31,7 +53,8 @@ export function correctionForm(
   today: LocalDate,
 ) {
   const { kind } = submission;
-  const paper = paperFields(language, submission, today);
+  const paper =
+    kind === "decision" ? decisionFields(language, submission, today) : paperFields(language, submission, today);
   const messages = correctionMessages[language];
   const codes = [...(listed.award ? [listed.award] : []), ...(kind === "proposal" ? listOtherAwards(listed) : [])];
   const name =
@@ -42,11 +65,20 @@ export function correctionForm(
   return defineForm(language, {
     name: field.when(!isPaperOnly, name),
     award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
-    number: field.when(asksPaper(submission, line), paper.number),
-    date: field.when(asksPaper(submission, line), paper.date),
+    number: field.when(asksPaper(line), paper.number),
+    date: field.when(asksPaper(line), paper.date),
     wholePaper: field.when(others.length > 0, field.checkbox({ label: messages.wholePaper(others.length) })),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),
   });
+}
+
+/** An entry holds its paper's number as printed. */
+function decisionFields(language: Language, submission: ProvinceSubmission, today: LocalDate) {
+  const { number, date } = renumberingFields(language, submission, today);
+  return {
+    number: field.refine(number, (typed) => ({ value: formatSubmissionNumber({ ...submission, number: typed }) })),
+    date,
+  };
 }
 
 export function formatLine(

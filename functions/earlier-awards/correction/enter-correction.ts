@@ -1,4 +1,11 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import {
+  citeLine,
+  citeSubmission,
+  getSubmissionCode,
+} from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { findRenumberingObstacle } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
+import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { findSenderSeat, selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -9,10 +16,11 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import { Id, type Language } from "#schemas/primitives.ts";
+import { type DecisionNumber, Id, type Language } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { parseDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
@@ -43,7 +51,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
     const open = recorded.earlier.find(isOpenEntry);
     if (open && method === "GET") return seeOther(routes.earlierAward(open.id));
 
-    const { answer } = line;
+    const answer = citeLine(submission, line.answer);
     const others = await loadOtherLines(deps, judge, recorded);
     const shown = { submission, line, others, isPaperOnly: right === "paper" };
     return serveForm(request, {
@@ -59,7 +67,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
       save: async (values) => {
         const { name = line.name, award = line.granted?.award, number = answer.number, date = answer.date } = values;
         if (!award) throw new NotFound(`Line ${line.entry} of submission ${submission.id} has no award`);
-        const { reason, wholePaper: isForWholePaper } = values;
+        const { reason, wholePaper } = values;
         const refuse = (error: string) => ({ errors: shown.isPaperOnly ? { number: error } : { name: error } });
 
         const wording = { name, award, number, date };
@@ -67,8 +75,13 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         if (open) return { ...refuse(correctionMessages[language].alreadyOpen), status: 409 };
         if (changesNothing(recorded, wording)) return refuse(correctionMessages[language].unchanged);
 
+        const renumbers = findNewDecisionNumber(submission, wording);
+        const obstacle = renumbers && (await findRenumberingObstacle(deps, submission, { number: renumbers, date }));
+        if (obstacle) return { errors: { number: renumberingMessages[language].problems[obstacle] } };
+
+        const isForWholePaper = submission.kind === "decision" || wholePaper;
         const entered = { by: viewer.person, at: deps.clock.now(), reason };
-        const entry = await buildCorrection(deps, recorded, { ...wording, entered, isForWholePaper });
+        const entry = await buildCorrection(deps, recorded, { ...wording, entered, isForWholePaper, renumbers });
         const duplicate = await findRecordedDuplicate(deps, entry, recorded.entries);
         if (duplicate) return refuse(describeDuplicate(duplicate, language));
 
@@ -85,11 +98,18 @@ async function loadOtherLines(
   judge: Judge,
   { submission, line }: RecordedLine,
 ): Promise<PaperLine[]> {
-  const citing = asksPaper(submission, line)
-    ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, line.answer)
-    : [];
+  const citing =
+    submission.kind === "proposal" && asksPaper(line)
+      ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, line.answer)
+      : [];
   const entries = citing.map(({ entry }) => entry).filter((entry) => !isVoided(entry));
   return describeLines(deps, judge, entries);
+}
+
+/** Returns the number of the alliance's own decision, if a correction changes that or its date. */
+function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording): DecisionNumber | undefined {
+  if (submission.kind !== "decision" || isSamePaper(wording, citeSubmission(submission))) return undefined;
+  return parseDecisionNumber(wording.number, [getSubmissionCode(submission)]).number;
 }
 
 function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {
@@ -133,7 +153,7 @@ async function findRight(
 ): Promise<"line" | "paper" | undefined> {
   if (await findSenderSeat(deps, selectSenderSeats(viewer.seats), submission)) return "line";
   const mayConfirm = old?.state === "waiting" && findConfirmerSeat(viewer, scope, old);
-  return submission.kind === "proposal" && mayConfirm ? "paper" : undefined;
+  return mayConfirm ? "paper" : undefined;
 }
 
 /** Returns the form's address for an entry's line, if the viewer may correct that line now. */

@@ -11,6 +11,7 @@ import { saveEdit } from "../lifecycle/save-nomination.ts";
 import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
 import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
+import { finishRenumbering } from "./renumber/apply-renumbering.ts";
 import { listSpoilingDossiers, selectUnrecorded } from "./spoiled-paper.rules.ts";
 import type { IssueProblem } from "./submission-forms.rules.ts";
 
@@ -45,7 +46,7 @@ async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomin
 /** Enough for the longest paper, and within the time that the sweep keeps for steps that run over. */
 const sweepBudgetSeconds = 45;
 
-/** Finishes the recording of a paper and of its answers. Throws if the time runs out, so that the next sweep goes on. */
+/** Finishes the recording of a paper, its answers and its corrected number. Throws if the time runs out. */
 export async function finishPaper(deps: FinishDeps, id: Id): Promise<void> {
   const submission = await deps.submissions.find(id);
   if (!submission) return;
@@ -55,6 +56,7 @@ export async function finishPaper(deps: FinishDeps, id: Id): Promise<void> {
     await finishIssue(deps, submission, await deps.submissions.listFiles(id), deadline);
   const answers = submission.kind ? await deps.submissions.listAnswers(id) : [];
   for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
+  await finishRenumbering(deps, submission, deadline);
 
   if (deps.clock.now() > deadline)
     throw new Error(`Submission ${id} was not recorded in ${sweepBudgetSeconds} seconds`);

@@ -4,6 +4,7 @@ import type { Reply } from "#functions/platform/reply.ts";
 import { commendByList } from "../commendation/commend-by-list.ts";
 import { issueSubmission } from "./issue-submission.ts";
 import { prepareSubmission } from "./prepare-submission.ts";
+import { renumberPaper } from "./renumber/renumber-paper.ts";
 import type { SenderRequest } from "./sender.ts";
 
 export const submissionProviders = [
@@ -30,6 +31,7 @@ export const submissionProviders = [
 ];
 
 export function handleSubmissions(deps: DepsFrom<typeof submissionProviders>, request: SenderRequest): Promise<Reply> {
-  if (request.params.id !== undefined) return issueSubmission(deps, request);
+  if (request.params.id !== undefined)
+    return (request.query.has("renumber") ? renumberPaper : issueSubmission)(deps, request);
   return (request.query.has("commend") ? commendByList : prepareSubmission)(deps, request);
 }

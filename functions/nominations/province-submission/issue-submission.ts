@@ -11,8 +11,8 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
-import { isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import type { SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
+import { getStandingNumber, isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { isSignedOnDrawnFile, type SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import { loadConcerns } from "../concerns/load-concerns.ts";
@@ -169,12 +169,9 @@ async function loadDrawn(deps: IssueDeps, request: SenderRequest, { submission, 
   return { shown: { submission, files, uploadStatus, verdict, faultyFile }, uploadProblem: problem };
 }
 
-async function findFile(
-  deps: IssueDeps,
-  { id, number, drawn, certificateSheets }: ProvinceSubmission,
-  files: readonly DossierFile[],
-  name: string,
-) {
+async function findFile(deps: IssueDeps, submission: ProvinceSubmission, files: readonly DossierFile[], name: string) {
+  const { id, drawn, certificateSheets } = submission;
+  const { number } = getStandingNumber(submission);
   if (name === "drawn") return drawn;
   if (name === "certificates") return certificateSheets;
   if (!name.startsWith("bundle-"))
@@ -221,7 +218,7 @@ async function loadListedConcerns(deps: IssueDeps, submission: ProvinceSubmissio
 function chooseReplaced({ faultyFile, problem, verdict }: DrawnView): string | undefined {
   if (faultyFile) return faultyFile.id;
 
-  const isDrawnFile = verdict !== undefined && verdict.doubts?.includes("not-compared") !== true;
+  const isDrawnFile = verdict !== undefined && isSignedOnDrawnFile(verdict);
   const isRefused = problem !== undefined && problem !== "not-one-pdf";
   return isDrawnFile || isRefused ? "all" : undefined;
 }

@@ -5,8 +5,12 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
-import { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
-import type { SubmissionCitation, SubmissionReference } from "#schemas/submissions/submission-reference.ts";
+import { getStandingNumber, ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import type {
+  NumberAndDate,
+  SubmissionCitation,
+  SubmissionReference,
+} from "#schemas/submissions/submission-reference.ts";
 import { digestWithout } from "#schemas/values/audit-chain.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 
@@ -27,12 +31,31 @@ export const formatSubmissionNumber = (submission: Numbered): string =>
 export const getPrintedNumberAndDate = ({ number, date }: Pick<ProvinceSubmission, "date" | "number">) =>
   number === undefined ? { number: null, date: null } : { number, date };
 
-/** Returns the facts by which other documents cite a submission that has its number. */
-export const citeSubmission = (submission: ProvinceSubmission): SubmissionCitation => ({
+/** Returns the facts by which other documents cite a submission that has its number, after any correction. */
+export const citeSubmission = (submission: ProvinceSubmission): SubmissionCitation =>
+  citeAsFiled({ ...submission, ...getStandingNumber(submission) });
+
+export const citeAsFiled = (submission: ProvinceSubmission): SubmissionCitation => ({
   number: formatSubmissionNumber(submission),
   date: submission.date,
   issuer: submission.issuer,
 });
+
+/** Returns the paper that grants a line. A decision has one number, even if its correction has left the line out. */
+export function citeLine(submission: ProvinceSubmission, recorded: NumberAndDate): NumberAndDate {
+  const { number, date } =
+    submission.kind === "decision" && submission.renumbered ? citeSubmission(submission) : recorded;
+  return { number, date };
+}
+
+/** Returns a nomination's reference to its submission, with the number and date as they stand. */
+export function citeProvinceSubmission({
+  provinceSubmission,
+  renumbered,
+}: Pick<ListedNomination, "provinceSubmission" | "renumbered">): SubmissionReference | undefined {
+  if (!provinceSubmission || !renumbered) return provinceSubmission;
+  return { ...provinceSubmission, number: renumbered.number, date: renumbered.date };
+}
 
 /** Returns the kind of paper that lists an award's nominees. */
 export function getSubmissionKind(award: AwardCode): ProvinceSubmission["kind"] {
@@ -60,7 +83,11 @@ export const pinUploads = (files: readonly DossierFile[], part: SubmissionPart):
 
 /** Hashes a submission without the fields that change after it is sent. */
 export const hashSubmission = (submission: ProvinceSubmission, sha256: (text: string) => string): string =>
-  digestWithout(ProvinceSubmission.parse(submission), ["answeredEntries", "state", "version"], sha256);
+  digestWithout(
+    ProvinceSubmission.parse(submission),
+    ["answeredEntries", "renumbered", "renumbering", "state", "version"],
+    sha256,
+  );
 
 /** Builds the reference that the listed nominations store; undefined before the issue. */
 export const buildSubmissionReference = (
@@ -68,7 +95,7 @@ export const buildSubmissionReference = (
   sha256: (text: string) => string,
 ): SubmissionReference | undefined =>
   submission.issue && {
-    ...citeSubmission(submission),
+    ...citeAsFiled(submission),
     id: submission.id,
     ...(submission.kind && { kind: submission.kind }),
     ...(submission.addressee !== undefined && { addressee: submission.addressee }),
@@ -95,9 +122,9 @@ const sortKey = ({ date, issuer, number }: SubmissionCitation): string =>
 
 /** Lists the distinct submissions of some nominations, oldest first. */
 export function listSubmissionCitations(
-  nominations: readonly Pick<ListedNomination, "provinceSubmission">[],
+  nominations: readonly Pick<ListedNomination, "provinceSubmission" | "renumbered">[],
 ): SubmissionCitation[] {
-  const references = nominations.flatMap(({ provinceSubmission }) => provinceSubmission ?? []);
+  const references = nominations.flatMap((nomination) => citeProvinceSubmission(nomination) ?? []);
   return [...new Map(references.map((reference) => [reference.id, reference])).values()]
     .toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1))
     .map(({ number, date, issuer }) => ({ number, date, issuer }));

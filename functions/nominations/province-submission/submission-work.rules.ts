@@ -1,4 +1,5 @@
 import type { Instant } from "#schemas/primitives.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { AwaitedAnswer } from "#schemas/submissions/submission-answer.ts";
 import { lacksSubmission } from "#schemas/submissions/unsubmitted.ts";
@@ -6,6 +7,7 @@ import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
 import { aboutNomination, aboutStage, currentStageName } from "../dossier/dossier-work.rules.ts";
 import { formatSubmissionNumber } from "./province-submission.rules.ts";
+import { mayConfirmRenumbering, renumberingPath } from "./renumber/renumbering.rules.ts";
 
 /**
  * A missing submission stops nothing, so it has no deadline. The province is asked after its appraisal, and again
@@ -42,8 +44,8 @@ export function dispatchWork(dossier: DossierRecord, now: Instant): Obligation<"
 /** Neither a grantor nor the signer of a list keeps a deadline of ours, so nobody is reminded. */
 export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unfinishedPaper" | "unsignedList">[] {
   const { id, allianceId, kind, addressee, awardees, since, isUnfinished = false } = awaited;
+  if (awaited.renumbering) return [];
   const awaitedKind = kind === "decision" ? "unsignedList" : "answer";
-  const isDesk = allianceId === deskSeat.organisationId;
   return [
     {
       kind: isUnfinished ? "unfinishedPaper" : awaitedKind,
@@ -54,7 +56,7 @@ export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unfin
           : { name: formatSubmissionNumber(awaited) }),
         ...(addressee !== undefined && { detail: addressee }),
       },
-      responsible: [isDesk ? deskSeat : { role: "reviewer", organisationId: allianceId }],
+      responsible: [toSenderSeat(allianceId)],
       since,
       href: routes.submission(id),
       listHref: routes.submissions(),
@@ -63,3 +65,28 @@ export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unfin
     },
   ];
 }
+
+/** Its proposal was emailed at once, and no dossier waits for it, so it has no deadline. */
+export function renumberingWork({
+  id,
+  allianceId,
+  number,
+  since,
+  renumbering,
+}: AwaitedAnswer): Obligation<"renumbering">[] {
+  if (!renumbering) return [];
+  return [
+    {
+      kind: "renumbering",
+      subject: { id, name: formatSubmissionNumber({ number }), detail: renumbering.issuer },
+      responsible: [toSenderSeat(allianceId)],
+      mayAct: ({ person }) => mayConfirmRenumbering({ by: renumbering.by, at: since }, person),
+      since,
+      href: renumberingPath(id),
+      digest: "never",
+    },
+  ];
+}
+
+const toSenderSeat = (allianceId: string): Seat =>
+  allianceId === deskSeat.organisationId ? deskSeat : { role: "reviewer", organisationId: allianceId };

@@ -80,7 +80,7 @@ const submissionMessages = defineMessages({
       redraw: "Sửa người ký hoặc danh sách",
       uploadFirst: "Xin tải lên bản đã ký ở mục 2 trước, rồi chép số và ngày từ bản đó.",
       copyNumber: "Xin mở bản đã ký, rồi chép đúng số và ngày mà văn thư đã ghi.",
-      numberHint: "Chỉ ghi phần số, ví dụ 47 hoặc 47a. Số và ngày đã ghi nhận thì không sửa được nữa.",
+      numberHint: "Chỉ ghi phần số, ví dụ 47 hoặc 47a.",
       dateHint: "Ngày ghi trên bản đã ký.",
       numberTaken:
         "Số này đã được dùng cho một văn bản khác trong cùng năm. Xin đối chiếu với bản đã ký; nếu đúng là trùng số, xin hỏi văn thư",
@@ -222,7 +222,7 @@ const submissionMessages = defineMessages({
       redraw: "Change the signer or list",
       uploadFirst: "First upload the signed document in step 2, then copy its number and date.",
       copyNumber: "Open the signed document, and copy the number and date that your clerk gave it.",
-      numberHint: "Only the number, such as 47 or 47a. Once recorded, the number and date cannot be corrected.",
+      numberHint: "Only the number, such as 47 or 47a.",
       dateHint: "The date on the signed document.",
       numberTaken:
         "Another paper of the same year has this number. Compare it with the signed document; if both do have it, ask your clerk",

@@ -18,12 +18,7 @@ import { maxFilesInSlot } from "../documents/pages/limits.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
 import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
-import {
-  formatSubmissionNumber,
-  submissionSlots,
-  type UploadPart,
-  uploadsOfPart,
-} from "./province-submission.rules.ts";
+import { citeSubmission, submissionSlots, type UploadPart, uploadsOfPart } from "./province-submission.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 export type SubmissionProps = {
@@ -35,7 +30,7 @@ export function titleOf({ submission }: Omit<SubmissionProps, "files">): string 
   const { language } = usePageContext();
   if (isBlankPaper(submission))
     return getSubmissionMessages(language, submission.kind).blank.name(formatDateTime(submission.createdAt, language));
-  return formatSubmissionName({ ...submission, number: formatSubmissionNumber(submission) }, language);
+  return formatSubmissionName({ ...submission, ...citeSubmission(submission) }, language);
 }
 
 export const listUrlOf = (pageContext: PageContext): string =>

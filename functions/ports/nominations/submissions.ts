@@ -1,5 +1,6 @@
 import type { SignatureDoubt, SignatureFault } from "#schemas/documents/signature-check.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
@@ -8,6 +9,13 @@ import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts
 import type { CertificateClaims } from "#schemas/submissions/submission-reference.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import type { Lagging, Page } from "../paging.ts";
+
+/** An issued paper before and after a correction of its number is proposed, dropped or confirmed. */
+export type NumberChange = {
+  readonly before: ProvinceSubmission;
+  readonly after: ProvinceSubmission;
+  readonly at: Instant;
+};
 
 /** Stores the alliances' submissions with their uploads, answers and bundles. */
 export type SubmissionStore = {
@@ -43,6 +51,11 @@ export type SubmissionStore = {
   ) => Promise<ProvinceSubmission>;
   /** Saves several papers atomically. Throws `StaleWrite` if one has changed. */
   readonly saveMany: (submissions: readonly ProvinceSubmission[]) => Promise<void>;
+  /**
+   * Saves a change and queues its emails. A confirmed one takes the new number and frees the former. Throws
+   * `StaleWrite` as `save` does.
+   */
+  readonly saveNumberChange: (change: NumberChange, mails: readonly Mail[]) => Promise<void>;
   /** Whether the alliance has issued another submission with this number in the year of `date`. False for a blank one. */
   readonly isNumberTaken: (
     paper: Pick<ProvinceSubmission, "allianceId" | "date" | "kind" | "number"> & {

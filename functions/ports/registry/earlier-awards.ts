@@ -3,6 +3,7 @@ import type { Id } from "#schemas/primitives.ts";
 import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import type { NominationChange } from "../nominations/nominations.ts";
+import type { NumberChange } from "../nominations/submissions.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { SeatChangeContext } from "./seat-log.ts";
 
@@ -12,6 +13,8 @@ export type CorrectionEffects = {
   readonly answer: SubmissionAnswer;
   /** A line of a list has no dossier. */
   readonly dossier: NominationChange | undefined;
+  /** Set if the alliance's own decision gets another number or date. */
+  readonly paper: NumberChange | undefined;
 };
 
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */

@@ -1,11 +1,19 @@
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { formatSubmissionName } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import {
+  citeLine,
+  citeProvinceSubmission,
+} from "#functions/nominations/province-submission/province-submission.rules.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
-import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import {
+  getStandingNumber,
+  type ProvinceSubmission,
+  type SubmissionFile,
+} from "#schemas/submissions/province-submission.ts";
 import {
   citeAnswer,
   listGrantedEntries,
@@ -26,7 +34,8 @@ export async function exportSubmission(
   { year }: ExportContext,
   submission: ProvinceSubmission,
 ): Promise<ExportEntry[]> {
-  const { id, number, date, issuer, kind } = submission;
+  const { id, issuer, kind } = submission;
+  const { number, date } = getStandingNumber(submission);
   const season = await deps.registry.findSeason(submission.seasonId);
   if (!submission.issue || !season || season.year !== (year ?? season.year)) return [];
   const { signed, minutes, answers } = await listPapers(deps, season, submission);
@@ -48,7 +57,8 @@ const formatAnswerTitle = (answer: SubmissionAnswer, answers: readonly Submissio
     : messages.papers.correction(answer.outcomes[0]?.name ?? "");
 
 async function listPapers(deps: ExportDeps, season: Season, submission: ProvinceSubmission) {
-  const { id, issue, number, date, issuer, kind } = submission;
+  const { id, issue, issuer, kind } = submission;
+  const { number, date } = getStandingNumber(submission);
   const folder = `${season.year}/to-trinh/${toName(String(number), date, issuer)}-${id}`;
   const toPages = (title: string, name: string, files: readonly SubmissionFile[] = []) =>
     files.map((file, index) =>
@@ -73,8 +83,10 @@ export async function linkSubmission(
   deps: ExportDeps,
   context: ExportContext,
   season: Season,
-  { id, provinceSubmission: reference }: Nomination,
+  nomination: Nomination,
 ): Promise<PaperLink[]> {
+  const { id } = nomination;
+  const reference = citeProvinceSubmission(nomination);
   const submission = reference?.kind && (await deps.submissions.find(reference.id));
   if (!submission || !listIssuerIds(context).includes(submission.allianceId)) return [];
   const line = submission.entries.findIndex(({ nominationId }) => nominationId === id);
@@ -108,8 +120,7 @@ async function exportGrants(
         name: nominee,
         formerName: corrects && submission.entries[corrects.line]?.name,
         unit: unit ? asOf(unit, submission.createdAt) : { id: organisationId },
-        number,
-        date,
+        ...citeLine(submission, { number, date }),
         state: messages.grantStates[state === "confirmed" || state === "waiting" ? state : "void"],
         papers,
       };

@@ -1,3 +1,4 @@
+import { citeLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import type { AwardCode, NomineeKind } from "#schemas/catalogue/awards.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
@@ -21,12 +22,12 @@ export type OutsideGrant = {
 };
 
 export const listRecordedGrants = ({ submission, answers }: AnsweredSubmission): OutsideGrant[] =>
-  answers.flatMap(({ number, date, outcomes }) =>
-    outcomes.flatMap(({ entry, name, nomineeKind, granted }) => {
+  answers.flatMap((answer) =>
+    answer.outcomes.flatMap(({ entry, name, nomineeKind, granted }) => {
       const organisationId = submission.entries[entry]?.nominee?.organisationId;
       if (!granted || organisationId === undefined) return [];
       const { seasonId } = submission;
-      return { ...granted, name, nomineeKind, organisationId, seasonId, number, date };
+      return { ...granted, name, nomineeKind, organisationId, seasonId, ...citeLine(submission, answer) };
     }),
   );
 

@@ -4,6 +4,7 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { compareDecisionNumbers } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
 import { hasPapers } from "./progress.rules.ts";
 import type { SeasonFacts } from "./step.rules.ts";
 
@@ -24,8 +25,9 @@ export async function loadSeasonPapers(
     alliances.map(({ province }) => province),
     papers.map(({ id }) => id),
   );
-  const latestFirst = papers.toSorted(
-    (a, b) => b.date.localeCompare(a.date) || compareDecisionNumbers(b.number ?? 0, a.number ?? 0),
-  );
+  const latestFirst = papers.toSorted((first, second) => {
+    const [a, b] = [getStandingNumber(first), getStandingNumber(second)];
+    return b.date.localeCompare(a.date) || compareDecisionNumbers(b.number ?? 0, a.number ?? 0);
+  });
   return { papers: latestFirst, granted };
 }

@@ -79,7 +79,7 @@ function describeResult({ kind, facts }: NominationEvent, language: Language): O
     head === undefined ? undefined : messages.head(head),
     confirmed ? messages.confirmed(formatFactNames(confirmed, language)) : undefined,
     score === undefined || kind === "stage-approved" ? undefined : messages.score(score),
-    kind === "submission-issued" ? formatIssuedPaper(facts, language) : undefined,
+    kind === "submission-issued" || kind === "submission-renumbered" ? formatIssuedPaper(facts, language) : undefined,
   ];
 }
 

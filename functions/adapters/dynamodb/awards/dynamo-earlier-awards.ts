@@ -7,8 +7,8 @@ import { Organisation } from "#schemas/registry/registry.ts";
 import { keys, sha256Hex } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
-import { buildAnswerWrite } from "../nominations/dynamo-submissions.ts";
 import { prepareNominationSave } from "../nominations/nomination-writes.ts";
+import { buildAnswerWrite, buildNumberChangeWrites } from "../nominations/submission-writes.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
@@ -60,7 +60,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       return;
     }
     const { actor, facts, mails = [], precondition, nextInLine, correction } = logged;
-    const { replaced, answer, dossier } = correction ?? {};
+    const { replaced, answer, dossier, paper } = correction ?? {};
     const at = clock.now();
     const digest = earlierAwardDigest(entry, sha256Hex);
     const change = {
@@ -75,6 +75,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         ...(nextInLine ? await buildWrites(table, nextInLine) : []),
         ...(replaced ? await buildWrites(table, replaced) : []),
         ...(answer ? [buildAnswerWrite(answer)] : []),
+        ...(paper ? buildNumberChangeWrites(paper) : []),
         ...(dossier ? (await prepareNominationSave(table, dossier)).writes : []),
         ...(entry.source && isVoided(entry)
           ? [buildFollowUpWrite({ kind: "voided-grant", recordId: entry.id, at })]

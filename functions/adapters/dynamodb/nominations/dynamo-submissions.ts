@@ -1,43 +1,33 @@
 import type { SubmissionStore } from "#functions/ports/nominations/submissions.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
-import type { Instant } from "#schemas/primitives.ts";
 import { BundlePart } from "#schemas/submissions/bundle-part.ts";
-import {
-  awaitsAnswer,
-  isBlankPaper,
-  maxSubmissionEntries,
-  ProvinceSubmission,
-} from "#schemas/submissions/province-submission.ts";
+import { isBlankPaper, maxSubmissionEntries, ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { AwaitedAnswer, SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { maxListed } from "#schemas/work/list-limits.ts";
 import { listDeskNotices } from "../desk/desk-alerts.ts";
 import { indexPartitions } from "../index-partitions.ts";
-import { type ItemKey } from "../keys.ts";
-import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
+import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import {
+  alliancePartition,
+  answersPartition,
+  awaitedPartition,
+  buildAnswerWrite,
+  buildNumberChangeWrites,
+  buildSubmissionWrites,
+  numberKey,
+  rowKey,
+  submissionKey,
+  unfinishedKey,
+} from "./submission-writes.ts";
 
 /** Leaves room for other seasons' dossiers beside a full submission, within a page's 500 items. */
 const unsubmittedPageSize = maxSubmissionEntries + 50;
 
-const rowKey = (id: string, SK: string): ItemKey => ({ PK: `SUBMISSION#${id}`, SK });
-const submissionKey = (id: string): ItemKey => rowKey(id, "SUBMISSION");
 const rowsOf = (id: string, prefix: string) => ({ partition: submissionKey(id).PK, prefix });
-/** An alliance numbers its decisions apart from its submissions. */
-const numberKey = ({
-  allianceId,
-  date,
-  kind,
-  number,
-}: Pick<ProvinceSubmission, "allianceId" | "date" | "kind" | "number">): ItemKey => ({
-  PK: `SUBMISSION-NUMBERS#${allianceId}`,
-  SK: `${kind === "decision" ? "DECISION#" : ""}${date.slice(0, 4)}#${number}`,
-});
-const alliancePartition = (allianceId: string): string => `SUBMISSIONS#${allianceId}`;
-const answersPartition = (allianceId: string): string => `ANSWERS#${allianceId}`;
-const awaitedPartition = (allianceId: string): string => `AWAITED-ANSWERS#${allianceId}`;
 
 /** Creates the DynamoDB store of submissions. Each shares a partition with its files and answers. */
 export function dynamoSubmissions(table: WorkTable): SubmissionStore {
@@ -116,11 +106,13 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
       return { ...submission, version: submission.version + 1 };
     },
     saveMany: (submissions) => table.write(submissions.flatMap((submission) => buildSubmissionWrites(submission))),
+    saveNumberChange: (change, mails) =>
+      table.write([...buildNumberChangeWrites(change), ...buildOutboxWrites(mails, change.at)]),
 
     isNumberTaken: async (paper) => {
       if (isBlankPaper(paper)) return false;
-      const holder = await table.get(ProvinceSubmission.pick({ id: true }), numberKey(paper));
-      return holder !== undefined && holder.id !== paper.id;
+      const holder = await table.get(ProvinceSubmission.pick({ id: true }).partial(), numberKey(paper));
+      return holder?.id !== undefined && holder.id !== paper.id;
     },
 
     listUnsubmitted: (allianceId, cursor) =>
@@ -132,88 +124,6 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
         cursor,
       }),
   };
-}
-
-function buildSubmissionWrites(submission: ProvinceSubmission, answer?: SubmissionAnswer): TableWrite[] {
-  const { id, allianceId, createdAt, state, version } = submission;
-  if (submission.issue && isBlankPaper(submission)) throw new Error(`Submission ${id} is issued without a number`);
-
-  const indexKeys = state !== "replaced" && { placePK: alliancePartition(allianceId), placeSK: `${createdAt}#${id}` };
-  const takeNumber: TableWrite = { put: { ...numberKey(submission), id }, when: "absent" };
-  const recordedAt = state === "issuing" ? submission.issue?.at : answer?.recorded.at;
-
-  return [
-    {
-      put: { ...submissionKey(id), ...indexKeys, ...submission, version: version + 1 },
-      when: version === 0 ? "absent" : { version },
-    },
-    ...(state === "issuing" ? [takeNumber] : []),
-    ...buildAwaitedWrites(submission),
-    ...buildUnfinishedWrites(submission, answer),
-    ...(answer ? [buildAnswerWrite(answer)] : []),
-    ...(recordedAt === undefined ? [] : [buildFollowUpWrite({ kind: "recorded-paper", recordId: id, at: recordedAt })]),
-  ];
-}
-
-export const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
-  put: {
-    ...rowKey(answer.submissionId, `ANSWER#${answer.id}`),
-    placePK: answersPartition(answer.allianceId),
-    placeSK: `${answer.date}#${answer.id}`,
-    ...answer,
-  },
-});
-
-/** A small row, so that a home page does not read the submission's entries. */
-function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
-  const { id, allianceId, addressee, number, issue, state, listSource, createdAt, entries } = submission;
-  // A list has no dossiers that would keep it on the home page until it is signed.
-  const isList = listSource !== undefined;
-  const since = isList ? createdAt : state === "issued" && addressee !== undefined && issue?.at;
-  if (!since) return [];
-  const isAwaited = isList ? state === "drawn" : awaitsAnswer(submission);
-  const [first] = entries;
-  const awaited: AwaitedAnswer = {
-    id,
-    allianceId,
-    ...(isBlankPaper(submission) && first ? { awardees: { first: first.name, count: entries.length } } : { number }),
-    since,
-    ...(isList ? { kind: "decision" } : { addressee }),
-  };
-  const indexKeys = isAwaited && buildAwaitedIndexKeys(awaited);
-  return [{ put: { ...rowKey(id, "AWAITED-ANSWER"), ...indexKeys, ...awaited } }];
-}
-
-const buildAwaitedIndexKeys = ({ id, allianceId, since }: AwaitedAnswer) => ({
-  holderPK: allianceId === nationalAllianceId ? indexPartitions.holderOfDeskAlerts() : awaitedPartition(allianceId),
-  // Sorts among the desk's alerts where many bounces cannot hide it.
-  holderSK: `NOTED#${since}#${id}`,
-});
-
-/** Writing only this key takes the row off the home pages. */
-const unfinishedKey = (id: string, step: string): ItemKey => rowKey(id, `AWAITED-ANSWER#${step}`);
-
-/** The issue and each answer have a row of their own, so that another save does not clear it. */
-function buildUnfinishedWrites(
-  { id, allianceId, number, kind, issue, state }: ProvinceSubmission,
-  answer: SubmissionAnswer | undefined,
-): TableWrite[] {
-  if (!issue) return [];
-  const list = (step: string, since: Instant): TableWrite => {
-    const awaited: AwaitedAnswer = {
-      id,
-      allianceId,
-      number,
-      since,
-      ...(kind === "decision" && { kind }),
-      isUnfinished: true,
-    };
-    return { put: { ...unfinishedKey(id, step), ...buildAwaitedIndexKeys(awaited), ...awaited } };
-  };
-  return [
-    state === "issuing" ? list("issue", issue.at) : { put: unfinishedKey(id, "issue") },
-    ...(answer?.state === "recording" ? [list(answer.id, answer.recorded.at)] : []),
-  ];
 }
 
 /** The desk's rows come with its other alerts, at no further request. */

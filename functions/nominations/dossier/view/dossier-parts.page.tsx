@@ -12,7 +12,11 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { describeMessages, formatDoubt } from "../../achievement-report/describe.messages.ts";
 import type { Doubt } from "../../achievement-report/doubts.rules.ts";
 import { reportMessages } from "../../letters/report.messages.ts";
-import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
+import {
+  citeProvinceSubmission,
+  submissionFileName,
+  type SubmissionPart,
+} from "../../province-submission/province-submission.rules.ts";
 import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { signatureDoubtMessages } from "../signature-check.messages.ts";
@@ -120,7 +124,7 @@ function SignatureDoubts({ doubts }: { readonly doubts: readonly SignatureDoubt[
 export function ProvinceSubmissionFiles({ nomination, at }: { readonly nomination: Nomination; readonly at: string }) {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
-  const submission = nomination.provinceSubmission;
+  const submission = citeProvinceSubmission(nomination);
   if (!submission) return null;
   const links = (part: SubmissionPart, count: number, name: string) =>
     Array.from({ length: count }, (_, index) => (

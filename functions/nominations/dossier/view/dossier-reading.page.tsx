@@ -17,7 +17,11 @@ import { ConcernNotice } from "../../concerns/concerns.page.tsx";
 import { isWholeScan, nameScannedPapers } from "../../documents/whole-scan.rules.ts";
 import { type RecordedAward, summariseDeclaredAwards } from "../../eligibility/declared-awards.rules.ts";
 import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
-import { submissionFileName, type SubmissionPart } from "../../province-submission/province-submission.rules.ts";
+import {
+  citeProvinceSubmission,
+  submissionFileName,
+  type SubmissionPart,
+} from "../../province-submission/province-submission.rules.ts";
 import { reviewMessages } from "../../review/review.messages.ts";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
 import { sumScoreColumn } from "../../scores/scores.rules.ts";
@@ -143,7 +147,7 @@ type SubmissionProps = Pick<Props, "at"> & { readonly nomination: Nomination };
 export function SubmissionFold({ nomination, at }: SubmissionProps) {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
-  const submission = nomination.provinceSubmission;
+  const submission = citeProvinceSubmission(nomination);
   if (!submission) return null;
   const viewers = (part: SubmissionPart, count: number, name: string) =>
     Array.from({ length: count }, (_, index) => {

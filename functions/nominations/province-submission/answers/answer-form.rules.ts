@@ -6,7 +6,11 @@ import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
-import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
+import {
+  getStandingNumber,
+  type ProvinceSubmission,
+  type SubmissionEntry,
+} from "#schemas/submissions/province-submission.ts";
 import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { getSubmissionKind } from "../province-submission.rules.ts";
@@ -32,7 +36,7 @@ export function paperFields(language: Language, submission: ProvinceSubmission, 
       width: "medium",
       schema: { safeParse: (text) => ({ success: /\d/u.test(text) }) },
     }),
-    date: field.date({ label: messages.date, min: submission.date, max: today }),
+    date: field.date({ label: messages.date, min: getStandingNumber(submission).date, max: today }),
   };
 }
 

@@ -19,6 +19,7 @@ import {
 } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { citeLine } from "../province-submission.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 
 type Props = {
@@ -44,9 +45,15 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
   };
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
 
+  // A decision's new number concerns all its lines, and has a notice of its own.
+  const isAsListed = ({ entry, name }: AnsweredLine) =>
+    submission.renumbered !== undefined && name === submission.entries[entry]?.name;
+
   const current = mapAnsweredLines(answers);
   const leftNames = [...current.values()].filter(({ hasLeft }) => hasLeft).map(label);
-  const corrected = [...current.values()].filter(({ answer }) => answer.revision !== undefined);
+  const corrected = [...current.values()].filter(
+    (line) => line.answer.revision !== undefined && (isProposal || !isAsListed(line)),
+  );
 
   return (
     <section aria-labelledby="answers">
@@ -81,7 +88,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
         .filter(({ revision }) => revision === undefined)
         .map((answer) => {
           const { issuer, scan, outcomes, recorded, state } = answer;
-          const paper = citeAnswer(answer, current);
+          const paper = citeLine(submission, citeAnswer(answer, current));
           const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
           const count = (wanted: LineAwardState) =>
             lines.filter((line) => lineAwardState(line, voidedIds) === wanted).length;
@@ -101,7 +108,10 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
               <ol>
                 {lines.map((line) => (
                   <li>
-                    {describe(line)} {!isSamePaper(line.answer, paper) && `(${cite(line.answer)}) `}
+                    {describe(line)}{" "}
+                    {lineAwardState(line, voidedIds) !== "voided" &&
+                      !isSamePaper(line.answer, paper) &&
+                      `(${cite(line.answer)}) `}
                     {state === "recorded" && !line.hasLeft && (
                       <a href={correctionPath(submission, line.entry)}>
                         {messages.correct}

@@ -18,6 +18,7 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 import type { UploadStatus } from "../../documents/files.rules.ts";
 import { submissionFactMessages } from "../../dossier/submission-facts.messages.ts";
 import { SignatureFacts } from "../../dossier/view/dossier-parts.page.tsx";
+import { RenumberingNotices, RenumberLink } from "../renumber/renumbering-notices.page.tsx";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import {
   CertificatesLink,
@@ -59,7 +60,7 @@ export function SettledSubmissionPage(props: Props) {
   const { issue, state, kind } = submission;
   const facts = submissionFactMessages[language];
   const voidedIds = new Set(props.voided.map(({ id }) => id));
-  const hasCertificates = listCertifiedLines(submission, mapAnsweredLines(answers), voidedIds).length > 0;
+  const [certifiedLine] = listCertifiedLines(submission, mapAnsweredLines(answers), voidedIds);
   const scanErrors = [
     ...(answering?.scanError ? [{ field: "answer-file", message: answering.scanError }] : []),
     ...(answering ? refusalErrors(props, "answer") : []),
@@ -72,6 +73,7 @@ export function SettledSubmissionPage(props: Props) {
     >
       <PageHead title={titleOf(props)} caption={submission.issuer} />
       <StateNotice {...props} />
+      <RenumberingNotices submission={submission} />
       <RemainingNotice {...props} />
       {props.voided.length > 0 && (
         <Notice kind="warning" title={facts.voided}>
@@ -93,7 +95,8 @@ export function SettledSubmissionPage(props: Props) {
           <h2>{getSubmissionMessages(language, kind).issue.signedCopy}</h2>
           <Files {...props} part="signed" />
           <SignatureFacts verdict={issue} />
-          {hasCertificates && <CertificatesLink {...props} />}
+          {certifiedLine !== undefined && <CertificatesLink {...props} />}
+          <RenumberLink submission={submission} line={certifiedLine} />
           {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}
           <Files {...props} part="minutes" />
         </>

@@ -110,7 +110,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   };
 }
 
-/** Fills the gaps of blank certificates. */
+/** Gives certificates their decision's number and date. */
 export const numberCertificates = (
   blank: PrintedCertificates,
   paper: Pick<ProvinceSubmission, "date" | "number">,

@@ -2,7 +2,11 @@ import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import { docxReply, pdfReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
-import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import {
+  getStandingNumber,
+  type ProvinceSubmission,
+  type SubmissionFile,
+} from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { numberCertificates, renameHolder } from "./commendation-document.rules.ts";
 import { storePaperPdf } from "./store-paper-files.ts";
@@ -39,15 +43,16 @@ export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSub
 }
 
 /**
- * Draws a recorded decision's certificates as its lines stand today: under their corrected names, and without those
- * whose award was voided. `onlyLine` chooses one line by its index.
+ * Draws a recorded decision's certificates as its lines stand today: under its corrected number and names, and
+ * without those whose award was voided. `onlyLine` chooses one line by its index.
  */
 export async function printCertificates(
   deps: RedrawDeps,
   submission: ProvinceSubmission,
   onlyLine?: number,
 ): Promise<Reply> {
-  const { id, number, entries, drawn, certificateSheets } = submission;
+  const { id, entries, drawn, certificateSheets } = submission;
+  const standing = getStandingNumber(submission);
   const answers = await deps.submissions.listAnswers(id);
   const lines = mapAnsweredLines(answers);
   const grants = await deps.earlierAwards.findMany(answers.flatMap((answer) => listGrantedEntries(submission, answer)));
@@ -69,7 +74,10 @@ export async function printCertificates(
     });
   });
   const suffix = onlyLine === undefined ? "" : `-${onlyLine + 1}`;
-  return pdfReply(await deps.drawCertificates({ ...sheets, holders }), `giay-khen-${number}${suffix}.pdf`);
+  return pdfReply(
+    await deps.drawCertificates(numberCertificates({ ...sheets, holders }, standing)),
+    `giay-khen-${standing.number}${suffix}.pdf`,
+  );
 }
 
 /** The PDF's own content is read, because the registry and the wording may have changed since it was drawn. */

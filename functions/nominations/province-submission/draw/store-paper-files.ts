@@ -5,6 +5,12 @@ export type StoreDeps = Pick<Deps, "files" | "hasher">;
 
 type Paper = Pick<ProvinceSubmission, "contentHash" | "id" | "number">;
 
+/** Stands for the number in a blank paper's file name. */
+const blankLabel = "chua-co-so";
+
+/** Only the name of the drawn file tells, because a filed paper has its number either way. */
+export const wasDrawnBlank = ({ drawn }: Pick<ProvinceSubmission, "drawn">): boolean => drawn.name.includes(blankLabel);
+
 /** Stores a file of a paper. Its id follows from the paper's content and `label`, so a repeat makes no second one. */
 export const storePaperFile = (
   { files, hasher }: StoreDeps,
@@ -21,5 +27,5 @@ export async function storePaperPdf(
   const mediaType = "application/pdf";
   const stored = await storePaperFile(deps, paper, { label, bytes, mediaType });
   const sha256 = await deps.files.computeHash(stored);
-  return { ...stored, name: `${name}-${paper.number ?? "chua-co-so"}.pdf`, type: "pdf", mediaType, sha256 };
+  return { ...stored, name: `${name}-${paper.number ?? blankLabel}.pdf`, type: "pdf", mediaType, sha256 };
 }

@@ -174,7 +174,7 @@ describe("drawing again", () => {
 describe("filing", () => {
   it("asks for the number and date beside the upload, and prefills neither", async () => {
     const { html } = await open(await drawSignedList());
-    expect(html).toMatch(/target="_blank".*không sửa được nữa.*name="number"/su);
+    expect(html).toMatch(/target="_blank".*name="number"/su);
     for (const name of ["number", "date"]) expect(readInput(html, name)).not.toMatch(/value="[^"]/u);
   });
 

@@ -1,0 +1,184 @@
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
+import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
+import { Id } from "#schemas/primitives.ts";
+import { Account, type Person, type Seat } from "#schemas/registry/registry.ts";
+import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
+import { startWriteBudget } from "../answers/apply-answer.ts";
+import { findSenderSeat, type SenderRequest, type SenderSeat } from "../sender.ts";
+import { findRenumberingObstacle, finishRenumbering } from "./apply-renumbering.ts";
+import { renumberingMail, type RenumberingNews } from "./renumbering.mails.ts";
+import { renumberingMessages } from "./renumbering.messages.ts";
+import { RenumberingPage, type RenumberingPageProps } from "./renumbering.page.tsx";
+import {
+  applyRenumbering,
+  confirmationForm,
+  dropForm,
+  mayConfirmRenumbering,
+  proposalForm,
+  toRenumberingKey,
+} from "./renumbering.rules.ts";
+
+type RenumberDeps = Pick<Deps, "clock" | "files" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions">;
+
+/** A filed paper, and who is looking at it. Only its alliance's senders may propose a correction. */
+type Viewed = {
+  readonly paper: ProvinceSubmission;
+  readonly seat: SenderSeat;
+  readonly person: Person;
+  readonly isSender: boolean;
+};
+
+type Waiting = NonNullable<ProvinceSubmission["renumbering"]>;
+
+/**
+ * Corrects the number and date of a filed submission or proposal: opens its signed copy (`?file=`), or proposes
+ * (`number`), drops (`drop`) or confirms a correction. A decision is corrected through one of its lines instead.
+ */
+export function renumberPaper(deps: RenumberDeps, request: SenderRequest): Promise<Reply> {
+  const { method, query, form } = request;
+  return retryOnConflict(async () => {
+    const viewed = await loadViewed(deps, request);
+    const { paper, isSender } = viewed;
+    const { renumbering } = paper;
+
+    if (method === "GET" && query.has("file")) return openSignedCopy(deps, paper, query.get("file"));
+    if (method === "GET" && (renumbering || !isSender)) return show(request, viewed);
+    if (method === "GET" || form.has("number")) return serveProposal(deps, request, viewed);
+    if (renumbering) return (form.has("drop") ? drop : confirm)(deps, request, viewed, renumbering);
+
+    // An answer that arrives again finishes what the first may have left.
+    await finishRenumbering(deps, paper, startWriteBudget(deps));
+    return reloadPage(request);
+  });
+}
+
+const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(`${pagePathname(pageContext)}?renumber`);
+
+/** The desk and the administrators may be any alliance's second person, so they open this page of its paper. */
+async function loadViewed(deps: RenumberDeps, { params, seats }: SenderRequest): Promise<Viewed> {
+  const id = Id.safeParse(params.id).data;
+  const paper = id === undefined ? undefined : await deps.submissions.find(id);
+  if (paper?.state !== "issued" || paper.kind === "decision") throw new NotFound("The URL names no sent submission");
+
+  const senderSeat = await findSenderSeat(deps, seats, paper);
+  const seat = senderSeat ?? seats.find(({ role }) => role !== "reviewer");
+  const person = seat && (await deps.registry.findPerson(seat.personId));
+  if (!seat || !person) throw new NotFound("The URL names no sent submission");
+  return { paper, seat, person, isSender: senderSeat !== undefined };
+}
+
+async function openSignedCopy({ files }: RenumberDeps, paper: ProvinceSubmission, page: string | null): Promise<Reply> {
+  const file = paper.issue?.signed[Number(page) - 1];
+  if (!file) throw new NotFound(`The signed copy of submission ${paper.id} has no such page`);
+  return seeOther(await files.createViewUrl(file));
+}
+
+function show(
+  { pageContext }: SenderRequest,
+  { paper, person, isSender }: Viewed,
+  feedback: Pick<RenumberingPageProps, "confirmation" | "dropping" | "problem" | "proposal"> = {},
+  status = 200,
+): Promise<Reply> {
+  const mayConfirm = paper.renumbering !== undefined && mayConfirmRenumbering(paper.renumbering.proposed, person);
+  return htmlReply(pageContext, RenumberingPage, { paper, isSender, mayConfirm, ...feedback }, status);
+}
+
+function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewed): Promise<Reply> {
+  const { paper, seat, person, isSender } = viewed;
+  if (!isSender) throw new Forbidden(`Only its alliance corrects the number of submission ${paper.id}`);
+
+  const { language } = request.pageContext;
+  const { problems } = renumberingMessages[language];
+  const standing = getStandingNumber(paper);
+  const at = deps.clock.now();
+
+  return serveForm(request, {
+    form: proposalForm(language, paper, toLocalDate(at)),
+    defaults: { number: String(standing.number), date: standing.date },
+    show: (proposal, status) => show(request, viewed, { proposal }, status),
+    save: async (corrected) => {
+      const { number, date, reason } = corrected;
+      if (paper.renumbering)
+        return toRenumberingKey(paper.renumbering) === toRenumberingKey(corrected)
+          ? reloadPage(request)
+          : { errors: { number: problems.alreadyOpen }, status: 409 };
+      if (number === standing.number && date === standing.date) return { errors: { number: problems.unchanged } };
+
+      const obstacle = await findRenumberingObstacle(deps, paper, corrected);
+      if (obstacle) return { errors: { [obstacle === "afterAnswer" ? "date" : "number"]: problems[obstacle] } };
+      const second = await findSecondPersons(deps, toOverseer(seat), [person]);
+      if (!second) return { errors: { number: problems.nobody } };
+
+      const renumbering = { number, date, reason, proposed: { by: Account.parse(person), at }, asked: second.seat };
+      const news = { step: "proposed", paper, corrected, byName: person.name, reason } as const;
+      await saveStep(deps, { ...paper, renumbering }, news, second.people);
+      return reloadPage(request);
+    },
+  });
+}
+
+const toOverseer = ({ role, organisationId }: SenderSeat): Seat =>
+  role === "reviewer" ? { role, organisationId } : deskSeat;
+
+async function confirm(deps: RenumberDeps, request: SenderRequest, viewed: Viewed, waiting: Waiting): Promise<Reply> {
+  const { paper, seat, person } = viewed;
+  if (!mayConfirmRenumbering(waiting.proposed, person))
+    throw new Forbidden(`The correction of submission ${paper.id} needs an independent second person`);
+
+  const confirmation = confirmationForm(request.pageContext.language, waiting).parse(request.form);
+  if (!confirmation.values) return show(request, viewed, { confirmation }, 422);
+  const problem = await findRenumberingObstacle(deps, paper, waiting);
+  if (problem) return show(request, viewed, { problem }, 409);
+
+  const confirmed = { by: Account.parse(person), as: actorFromSeat(seat), at: deps.clock.now() };
+  const after = applyRenumbering(paper, waiting, confirmed);
+  const news = { step: "confirmed", paper, corrected: waiting, byName: person.name } as const;
+  await saveStep(deps, after, news, await loadProposer(deps, waiting, person));
+  await finishRenumbering(deps, after, startWriteBudget(deps));
+  return reloadPage(request);
+}
+
+/** Its proposer withdraws a correction, or somebody else refuses it. */
+async function drop(deps: RenumberDeps, request: SenderRequest, viewed: Viewed, waiting: Waiting): Promise<Reply> {
+  const { paper, person } = viewed;
+  if (request.form.get("drop") !== toRenumberingKey(waiting)) return reloadPage(request);
+
+  const dropping = dropForm(request.pageContext.language).parse(request.form);
+  if (!dropping.values) return show(request, viewed, { dropping }, 422);
+
+  const { renumbering: _dropped, ...after } = paper;
+  const news = {
+    step: "dropped",
+    paper,
+    corrected: waiting,
+    byName: person.name,
+    reason: dropping.values.why,
+  } as const;
+  await saveStep(deps, after, news, await loadProposer(deps, waiting, person));
+  return reloadPage(request);
+}
+
+/** Loads the proposer as the recipient of an answer, unless it is her own. */
+async function loadProposer({ registry }: RenumberDeps, { proposed }: Waiting, answerer: Person): Promise<Person[]> {
+  const proposer = proposed.by.id === answerer.id ? undefined : await registry.findPerson(proposed.by.id);
+  return proposer ? [proposer] : [];
+}
+
+async function saveStep(
+  deps: RenumberDeps,
+  after: ProvinceSubmission,
+  news: RenumberingNews,
+  recipients: readonly Person[],
+): Promise<void> {
+  const mails = recipients.map((to) => renumberingMail(to, news, deps.publicUrl));
+  await deps.submissions.saveNumberChange({ before: news.paper, after, at: deps.clock.now() }, mails);
+  await deps.mailer.sendQueued(...mails);
+}

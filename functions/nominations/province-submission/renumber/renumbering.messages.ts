@@ -1,0 +1,68 @@
+import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+
+/** Messages about correcting the number and date under which a paper was filed. */
+export const renumberingMessages = defineMessages({
+  vi: {
+    title: "Đính chính số, ngày của văn bản",
+    lead: "Dùng khi số hoặc ngày đã nhập khác với bản đã ký. Chỉ thay đổi sau khi người thứ hai xác nhận.",
+    standing: "Đang ghi",
+    proposed: "Đính chính thành",
+    proposer: "Người đề nghị",
+    number: "Số trên bản đã ký",
+    date: "Ngày trên bản đã ký",
+    wholeDecision: "Số và ngày được sửa cho cả quyết định, với mọi tên trong đó.",
+    reason: "Lý do đính chính",
+    signedCopy: (page: number, count: number) => (count > 1 ? `Mở bản đã ký (${page}/${count})` : "Mở bản đã ký"),
+    propose: "Gửi người thứ hai xác nhận",
+    compared: "Tôi đã đối chiếu: bản đã ký ghi đúng số và ngày được đính chính",
+    confirm: "Xác nhận",
+    drop: "Bỏ đính chính này",
+    dropReason: "Lý do bỏ",
+    waits: "Đính chính số, ngày đang chờ người thứ hai xác nhận",
+    open: "Xem đính chính",
+    done: "Số, ngày đã được đính chính",
+    doneBy: (filed: string, proposer: string, confirmer: string, day: string) =>
+      `Khi ghi nhận, văn bản được nhập là ${filed}. ${proposer} đính chính, ${confirmer} xác nhận ngày ${day}.`,
+    back: "Về trang của văn bản",
+    problems: {
+      unchanged: "Số và ngày chưa khác với nội dung đang ghi",
+      taken:
+        "Số này đang được dùng cho một văn bản khác trong cùng năm. Nếu văn bản đó bị nhập sai số, xin đính chính văn bản đó trước",
+      printed: "Bản đã ký số in sẵn số và ngày đang ghi, nên không đính chính được sang số hoặc ngày khác",
+      afterAnswer: "Ngày của tờ trình không được sau ngày của văn bản trả lời đã ghi nhận",
+      alreadyOpen: "Văn bản đã có một đính chính đang chờ, nên nội dung vừa ghi chưa được lưu",
+      nobody: "Chưa có người thứ hai để xác nhận. Xin đề nghị quản trị viên ghi thêm một người thẩm định",
+    },
+  },
+  en: {
+    title: "Correct the paper’s number or date",
+    lead: "Use this if what was typed differs from the signed copy. Nothing changes until a second person confirms it.",
+    standing: "On record",
+    proposed: "Corrected to",
+    proposer: "Proposed by",
+    number: "Number on the signed copy",
+    date: "Date on the signed copy",
+    wholeDecision: "The number and date are corrected for the whole decision, with all its names.",
+    reason: "Reason for the correction",
+    signedCopy: (page, count) => (count > 1 ? `Open the signed copy (${page}/${count})` : "Open the signed copy"),
+    propose: "Send to a second person",
+    compared: "I have compared them: the signed copy bears the corrected number and date",
+    confirm: "Confirm",
+    drop: "Drop this correction",
+    dropReason: "Reason for dropping it",
+    waits: "A correction of the number or date awaits a second person",
+    open: "Open the correction",
+    done: "The number or date was corrected",
+    doneBy: (filed, proposer, confirmer, day) =>
+      `It was filed as ${filed}. ${proposer} corrected that, and ${confirmer} confirmed it on ${day}.`,
+    back: "Back to the paper",
+    problems: {
+      unchanged: "The number and date are as recorded",
+      taken: "Another paper of that year has this number. If that one was mistyped, correct it first",
+      printed: "The digitally signed copy prints the recorded number and date, so they cannot be corrected",
+      afterAnswer: "The date must not be after that of a recorded answer",
+      alreadyOpen: "Another correction of this paper is waiting, so yours was not saved",
+      nobody: "There is no second person to confirm it. Ask an administrator to appoint another reviewer",
+    },
+  },
+});

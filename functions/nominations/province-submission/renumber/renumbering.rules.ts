@@ -1,0 +1,69 @@
+import { field } from "#functions/platform/forms/field.rules.ts";
+import { defineForm } from "#functions/platform/forms/form.rules.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
+import type { Account } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
+import type { ProvinceSubmission, Renumbering } from "#schemas/submissions/province-submission.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { formatSubmissionName } from "../../dossier/submission-facts.messages.ts";
+import { paperNumberField } from "../paper-number.rules.ts";
+import { formatSubmissionNumber } from "../province-submission.rules.ts";
+import { getSubmissionMessages } from "../submission.messages.ts";
+import { renumberingMessages } from "./renumbering.messages.ts";
+
+export type PaperNumber = Pick<Renumbering, "date" | "number">;
+
+export const renumberingPath = (submissionId: string): string => `${routes.submission(submissionId)}?renumber`;
+
+/** Names a paper under one of its numbers. */
+export const formatNameAs = (
+  paper: ProvinceSubmission,
+  { number, date }: Pick<ProvinceSubmission, "date" | "number">,
+  language: Language,
+): string => formatSubmissionName({ ...paper, number: formatSubmissionNumber({ ...paper, number }), date }, language);
+
+/** The filed date may be the mistake, so it limits nothing but the year. */
+export function renumberingFields(language: Language, paper: ProvinceSubmission, today: LocalDate) {
+  const messages = renumberingMessages[language];
+  const error = getSubmissionMessages(language, paper.kind).prepare.numberError;
+  const hint = paper.kind === "decision" ? messages.wholeDecision : undefined;
+  const firstYear = Math.min(yearOf(paper.date), yearOf(toLocalDate(paper.createdAt)), paper.year ?? Infinity);
+  return {
+    number: paperNumberField({ label: messages.number, hint, error }, paper),
+    date: field.date({ label: messages.date, min: `${firstYear}-01-01`, max: today }),
+  };
+}
+
+export const proposalForm = (language: Language, paper: ProvinceSubmission, today: LocalDate) =>
+  defineForm(language, {
+    ...renumberingFields(language, paper, today),
+    reason: field.prose({ label: renumberingMessages[language].reason, maxChars: 500, rows: 3 }),
+  });
+
+/** An answer names the correction that its page showed, so that it reaches no later one. */
+export const toRenumberingKey = ({ number, date }: PaperNumber): string => `${number}-${date}`;
+
+export const confirmationForm = (language: Language, renumbering: PaperNumber) =>
+  defineForm(language, {
+    compared: field.consent({ label: renumberingMessages[language].compared, value: toRenumberingKey(renumbering) }),
+  });
+
+export const dropForm = (language: Language) =>
+  defineForm(language, {
+    why: field.prose({ label: renumberingMessages[language].dropReason, maxChars: 500, rows: 3 }),
+  });
+
+export const mayConfirmRenumbering = ({ by, at }: Renumbering["proposed"], person: Account): boolean =>
+  areIndependent(by, person, at);
+
+/** Returns the paper once a second person has confirmed a correction. */
+export function applyRenumbering(
+  { renumbering: _waiting, ...paper }: ProvinceSubmission,
+  { number, date, reason, proposed }: Renumbering,
+  confirmed: NonNullable<ProvinceSubmission["renumbered"]>["confirmed"],
+): ProvinceSubmission {
+  const revision = (paper.renumbered?.revision ?? 0) + 1;
+  return { ...paper, renumbered: { number, date, reason, proposed, confirmed, revision } };
+}
