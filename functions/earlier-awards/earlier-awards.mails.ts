@@ -53,7 +53,9 @@ export function earlierAwardMail(
   publicUrl: string,
 ): Mail {
   const { id, state, nominee, withdrawn, answered, corrects } = entry;
-  const { subject, intro } = (corrects ? aboutCorrection : messages)[state];
+  // Withdrawing a confirmed correction withdraws the award, and does not bring the former wording back.
+  const isAboutCorrection = corrects !== undefined && !(withdrawn && answered);
+  const { subject, intro } = (isAboutCorrection ? aboutCorrection : messages)[state];
   const reason = (withdrawn ?? answered)?.reason;
   const before = corrects?.before;
   const kind = state === "waiting" ? "earlier-award-asked" : "earlier-award-answered";

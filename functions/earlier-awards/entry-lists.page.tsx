@@ -1,3 +1,4 @@
+import { correctionMessages } from "./correction/correction.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
@@ -23,9 +24,10 @@ const stateShapes = {
   withdrawn: "back",
 } as const;
 
-export function EntryStateTag({ entry: { state } }: { readonly entry: EarlierAward }) {
+export function EntryStateTag({ entry: { state, replacedBy } }: { readonly entry: EarlierAward }) {
   const { language } = usePageContext();
-  return <StateTag shape={stateShapes[state]} text={earlierAwardMessages[language].states[state]} />;
+  const text = replacedBy === undefined ? earlierAwardMessages[language].states[state] : correctionMessages[language].replacedState;
+  return <StateTag shape={stateShapes[state]} text={text} />;
 }
 
 export function LineList({ lines }: { readonly lines: readonly PaperLine[] }) {
@@ -88,12 +90,14 @@ type UnitProps = {
 export function UnitEntriesPage({ unit, entries, form, id, nominationId }: UnitProps) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
+  // A corrected award is listed once, as it stands.
+  const rows = entries.filter(({ replacedBy }) => replacedBy === undefined).map((entry) => ({ entry }));
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
       <PageHead title={messages.title} caption={unit.name} lead={messages.lead} />
       <h2>{messages.entered}</h2>
-      <EntryTable rows={entries.map((entry) => ({ entry }))} caption={messages.entered} empty={messages.none} />
+      <EntryTable rows={rows} caption={messages.entered} empty={messages.none} />
       <h2 id="add">{messages.add}</h2>
       <Form form={form} draftChoices>
         <input type="hidden" name="id" value={id} />

@@ -1,3 +1,4 @@
+import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { registerMessages } from "#functions/campaigns/register/register.messages.ts";
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
@@ -48,6 +49,7 @@ const nameProvinceButtons = (language: Language) => ({
   submission: getSubmissionMessages(language),
   recordDecision: getSubmissionMessages(language, "decision").issue.act,
   answer: answerMessages[language],
+  renumber: renumberingMessages[language].title,
   entry: earlierAwardMessages[language],
   reconsider: traceMessages[language].dispatch.reconsider,
 });
@@ -127,7 +129,8 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Tệp chuyển từ Word, hoặc bản quét có dấu ký số, vẫn được nhận: chọn cách ký thứ hai.
       Dòng “chưa được hệ thống xác nhận”, thường do chữ ký dùng SHA-1, không cản việc gửi. Không cần ký lại.`,
     "Ghi sai khen thưởng đã được tặng": lines`
-      Sai tên, hình thức, số hay ngày của văn bản trả lời, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
+      Sai tên, hình thức, số hay ngày của văn bản trả lời hoặc quyết định giấy khen, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
+      Nhập sai số hay ngày của tờ trình: mở tờ trình, chọn ${button.renumber}. Người thứ hai xác nhận.
       Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
   },
 });
@@ -207,7 +210,8 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       A PDF made from Word, or a scan with a digital seal, is accepted: choose the second way of signing.
       A signature that is “not confirmed”, usually because it uses SHA-1, stops nothing. Do not have it signed again.`,
     "A granted award was recorded wrongly": lines`
-      For a wrong name or award, an answer’s wrong number or date, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
+      For a wrong name or award, a wrong number or date of an answer or a commendation, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
+      For a submission’s mistyped number or date, open it and choose ${button.renumber}. A second person confirms.
       If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
   },
 });

@@ -27,6 +27,7 @@ export const correctionMessages = defineMessages({
     start: "Đính chính nội dung đã ghi nhận",
     withdrawHint:
       "Chỉ rút khi tên này không được khen thưởng. Nếu ghi sai tên, hình thức, số hoặc ngày, xin đính chính.",
+    replacedState: "Đã đính chính",
     replaced: "Đã được thay bằng bản đính chính",
   },
   en: {
@@ -55,6 +56,7 @@ export const correctionMessages = defineMessages({
     start: "Correct what was recorded",
     withdrawHint:
       "Withdraw it only if the award was not granted. If the name, award, number or date is wrong, correct it instead.",
+    replacedState: "Corrected",
     replaced: "Replaced by a correction",
   },
 });

@@ -51,10 +51,11 @@ export async function exportSubmission(
   ];
 }
 
-const formatAnswerTitle = (answer: SubmissionAnswer, answers: readonly SubmissionAnswer[]): string =>
-  answer.revision === undefined
-    ? messages.papers.answer(citeAnswer(answer, mapAnsweredLines(answers)).number)
-    : messages.papers.correction(answer.outcomes[0]?.name ?? "");
+function formatAnswerTitle(answer: SubmissionAnswer, answers: readonly SubmissionAnswer[]): string {
+  const lines = mapAnsweredLines(answers);
+  if (answer.revision === undefined) return messages.papers.answer(citeAnswer(answer, lines).number);
+  return messages.papers.correction(answer.outcomes.map(({ entry }) => lines.get(entry)?.name).join(", "));
+}
 
 async function listPapers(deps: ExportDeps, season: Season, submission: ProvinceSubmission) {
   const { id, issue, issuer, kind } = submission;
@@ -69,9 +70,9 @@ async function listPapers(deps: ExportDeps, season: Season, submission: Province
     minutes: toPages(messages.papers.councilMinutes, "bien-ban-hoi-dong", issue?.minutes),
     answers: (await deps.submissions.listAnswers(id)).map((answer, index, all) => ({
       answer,
-      // A commendation's signed copy is also its first answer.
+      // A commendation's signed copy is also its answer, and the scan of each correction.
       scan:
-        kind === "decision" && answer.revision === undefined
+        kind === "decision"
           ? []
           : toPages(formatAnswerTitle(answer, all), `tra-loi-${index + 1}`, currentFiles(answer.scan)),
     })),

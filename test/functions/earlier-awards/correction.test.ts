@@ -268,8 +268,10 @@ it("offers the form from the paper and the entry, to those who may record the pa
     await readEntry("hoa", second),
   ];
   expect(pages.map(offers)).toEqual([true, true, false]);
-  for (const who of ["hoa", "binh", "desk"])
+  for (const who of ["hoa", "binh"])
     await expect(openForm(who, paperId)).rejects.toMatchObject({ name: "NotFound" });
+  // A confirmer may correct the number and date alone.
+  expect(parsePage(await openForm("desk", paperId)).labelled("Tên đúng")).toBeUndefined();
   for (const line of ["2", "-1", "", "x"])
     await expect(openForm("lan", paperId, undefined, line)).rejects.toMatchObject({ name: "NotFound" });
 });
@@ -345,12 +347,6 @@ it.each([{ number: "QĐ" }, { date: "09/10/2022" }, { date: "11/10/2022" }, { nu
     expect((await withoutWrites(deps, () => openForm("lan", paperId, { ...line, ...paper }))).status).toBe(422);
   },
 );
-
-it("keeps the number of a giấy khen decision", async () => {
-  const fields = { name: "Lê Ân", award: "COMMENDATION", reason, number: "99" };
-  const { headers } = await openForm("lan", await commendTwo(), fields);
-  expect((await deps.earlierAwards.find(headers!["location"]!.split("/").at(-1)!))?.number).toMatch(/^01\//u);
-});
 
 it.each([
   ["Bà Lê Ánh", "Lê Văn Ánh", "Bà Lê Văn Ánh"],

@@ -177,7 +177,7 @@ describe("a correction of a whole paper", () => {
     expect(await paper.listNumbers()).toEqual([641, 614, 614, 641, 641]);
     expect((await readEntry(admin, id)).text).toMatch(/Còn 2 tên vẫn ghi số, ngày cũ.*Lê Bảy.*Lê Chín/u);
     expect(
-      /Văn bản số (\d+)\/QĐ ngày [\d/]+ 5 được/u.exec(parsePage(await deps.request("lan", paper.paperId)).text)?.[1],
+      /Văn bản số (\d+)\/QĐ ngày [\d/]+ 4 được khen thưởng, 1 không/u.exec(parsePage(await deps.request("lan", paper.paperId)).text)?.[1],
     ).toBe("641");
   });
 

@@ -1,0 +1,212 @@
+// @module-tag premerge
+
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
+import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
+import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
+import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { exportStored } from "#test/functions/reports/export/export-stored.ts";
+import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { cutOff, sweepLater } from "#test/support/cut-off.ts";
+import { secondReviewer, secondReviewerFile } from "#test/support/one-province.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+import { ask, createProvinceWorld, idOf, type ProvinceWorld } from "./province-world.ts";
+
+let world: ProvinceWorld;
+let deps: ProvinceWorld["deps"];
+let paperId: string;
+let ids: string[];
+
+beforeEach(async () => {
+  world = await createProvinceWorld();
+  ({ deps } = world);
+});
+afterEach(() => deps.close());
+
+const findPaper = async () => (await deps.submissions.find(paperId))!;
+const readTitle = async () => parsePage(await deps.request("lan", paperId)).headings[0];
+const readDossier = async (line = 0) => parsePage(await showDossier(deps, ask("hoa", "", { id: ids[line]! }))).text;
+const isTaken = async (number: number) => deps.submissions.isNumberTaken({ ...(await findPaper()), id: "t-0", number });
+
+async function listDifferences(): Promise<string[]> {
+  const { records } = await loadNominationRecords(deps, ids);
+  return (await verifySubmissions(deps, records)).flatMap(({ differences }) => differences);
+}
+
+/** Makes the filed copy the drawn PDF with a digital signature. */
+async function markSignedDigitally() {
+  const paper = await findPaper();
+  await deps.submissions.save({ ...paper, issue: { ...paper.issue!, doubts: [] } });
+}
+
+describe("a decision's number", () => {
+  beforeEach(async () => {
+    ({ paperId, ids } = await world.filePaper("COMMENDATION", ["Lê Ánh", "Lê Bảy", "Lê Chín"], "614"));
+  });
+
+  const listNumbers = () =>
+    Promise.all([0, 1, 2].map(async (line) => Number.parseInt((await world.findLine(paperId, line)).answer.number, 10)));
+
+  it("changes for all lines once it is confirmed, and frees the former", async () => {
+    const id = await world.sendCorrection(paperId, 0, { number: "641", date: "09/10/2022" });
+    expect([await readTitle(), await isTaken(641)]).toEqual(["Quyết định số 614/QĐ-LMHTX ngày 10/10/2022", false]);
+
+    await world.answer("desk", id, "confirm");
+    expect(await readTitle()).toBe("Quyết định số 641/QĐ-LMHTX ngày 09/10/2022");
+    expect(await listNumbers()).toEqual([641, 641, 641]);
+    expect([await isTaken(614), await isTaken(641)]).toEqual([false, true]);
+    const real = await world.filePaper("COMMENDATION", ["Lê Dần"], "614");
+    expect((await deps.submissions.find(real.paperId))?.state).toBe("issued");
+    expect(await listDifferences()).toEqual([]);
+  });
+
+  it("heads the paper in the export", async () => {
+    await world.correct(paperId, 0, { number: "641" });
+    const files = await exportStored(deps);
+    expect(String(files.get(`2022/dot-${aProvincialSeason().id}.html`))).toContain("Quyết định số 641 ngày");
+    expect([...files.keys()].filter((path) => path.includes("to-trinh/614"))).toEqual([]);
+  });
+
+  it("is refused if another decision has it", async () => {
+    await world.filePaper("COMMENDATION", ["Lê Dần"], "641");
+    const page = parsePage(await withoutWrites(deps, () => world.enterCorrection(paperId, 0, { number: "641" })));
+    expect([page.status, page.text]).toEqual([422, expect.stringContaining("đang được dùng cho một văn bản khác")]);
+  });
+
+  it("is not confirmed for any line if another decision took it meanwhile", async () => {
+    const id = await world.sendCorrection(paperId, 0, { number: "641" });
+    await world.filePaper("COMMENDATION", ["Lê Dần"], "641");
+    const page = parsePage(await withoutWrites(deps, () => world.answer("desk", id, "confirm")));
+    expect([page.status, page.text]).toEqual([409, expect.stringContaining("Số mới đang được dùng")]);
+  });
+
+  it("stays if the digitally signed copy prints it, though a name can be corrected", async () => {
+    await markSignedDigitally();
+    const page = parsePage(await withoutWrites(deps, () => world.enterCorrection(paperId, 0, { number: "641" })));
+    expect([page.status, page.text]).toEqual([422, expect.stringContaining("in sẵn số và ngày")]);
+    expect((await world.enterCorrection(paperId, 0, { name: "Lê Ân" })).status).toBe(303);
+  });
+
+  it("reaches a line that was skipped for its open correction, when that is confirmed", async () => {
+    const open = await world.sendCorrection(paperId, 1, { name: "Lê Bẩy" });
+    const id = await world.correct(paperId, 0, { number: "641" });
+    expect(await listNumbers()).toEqual([641, 614, 641]);
+    expect(parsePage(await showEntry(deps, ask("desk", "", { id }))).text).toMatch(/Còn 1 tên vẫn ghi số.*Lê Bảy/u);
+    expect(await readDossier(1)).toMatch(/Văn bản số 641\/QĐ-LMHTX[^.]+\. Xin chúc mừng/u);
+
+    await world.answer("desk", open, "confirm");
+    expect([await listNumbers(), await readTitle()]).toEqual([[641, 641, 641], expect.stringContaining("641")]);
+  });
+
+  it("is offered to a skipped line whose own correction was refused", async () => {
+    const open = await world.sendCorrection(paperId, 1, { name: "Lê Bẩy" });
+    await world.correct(paperId, 0, { number: "641" });
+    await world.answer("desk", open, "refuse");
+    await world.correct(paperId, 1, {});
+    expect([await listNumbers(), (await findPaper()).renumbered?.revision]).toEqual([[641, 641, 641], 1]);
+  });
+
+  it("can be corrected back", async () => {
+    await world.correct(paperId, 0, { number: "641" });
+    await world.correct(paperId, 2, { number: "614" });
+    expect([await listNumbers(), await isTaken(614), await isTaken(641)]).toEqual([[614, 614, 614], true, false]);
+    expect(await listDifferences()).toEqual([]);
+  });
+});
+
+describe("a submission's number", () => {
+  beforeEach(async () => {
+    ({ paperId, ids } = await world.filePaper("MERIT_PROVINCE", ["Lê Ánh", "Lê Bảy"], "614"));
+  });
+
+  const key = "641-2022-10-09";
+  const post = async (who: string | Viewer, fields: Record<string, string>) =>
+    parsePage(await deps.request(who, `${paperId}?renumber`, { fields }));
+  const propose = (number = "641") => post("lan", { number, date: "09/10/2022", reason: "Gõ nhầm số" });
+  const confirm = (who: string | Viewer = "desk") => post(who, { compared: key });
+  const isAsked = async (viewer: Viewer) => (await loadTasks(deps, viewer)).rows.some(({ kind }) => kind === "renumbering");
+
+  it("changes on the paper, its task and its dossiers once the desk confirms it", async () => {
+    await propose();
+    expect([await isAsked(signedInAs("desk")), await isAsked(signedInAs("lan"))]).toEqual([true, false]);
+    expect(deps.mails.at(-1)).toMatchObject({ to: { personId: "desk" }, text: expect.stringContaining("?renumber") });
+    expect((await deps.request("desk", `${paperId}?renumber&file=1`)).status).toBe(303);
+    expect(await readTitle()).toContain("614");
+
+    expect([(await confirm()).status, (await confirm()).status]).toEqual([303, 303]);
+    expect(await readTitle()).toBe("Tờ trình số 641/TTr-LMHTX ngày 09/10/2022");
+    expect([await isTaken(614), await isTaken(641), await isAsked(signedInAs("desk"))]).toEqual([false, true, false]);
+    expect((await loadTasks(deps, signedInAs("lan"))).rows).toMatchObject([{ subject: { name: "641/TTr-LMHTX" } }]);
+    expect(await readDossier(1)).toContain("Tờ trình số 641/TTr-LMHTX ngày 09/10/2022");
+    expect(listSubmissionCitations(await deps.nominations.findMany(ids))).toMatchObject([{ number: "641/TTr-LMHTX" }]);
+    const events = await deps.nominations.listEvents(ids[0]!);
+    expect(events.filter(({ kind }) => kind === "submission-renumbered")).toHaveLength(1);
+    expect(await listDifferences()).toEqual([]);
+  });
+
+  it("asks a colleague before the desk", async () => {
+    await deps.importRegistryFile(secondReviewerFile);
+    await propose();
+    const asked = await Promise.all([secondReviewer, signedInAs("lan"), signedInAs("desk")].map(isAsked));
+    expect(asked).toEqual([true, false, false]);
+    await confirm(secondReviewer);
+    expect(await readTitle()).toContain("641");
+  });
+
+  it.each([
+    ["lan", "Forbidden"],
+    ["binh", "NotFound"],
+  ])("is not confirmed by %s", async (who, name) => {
+    await propose();
+    await withoutWrites(deps, () => expect(confirm(who)).rejects.toMatchObject({ name }));
+  });
+
+  it("is not confirmed by a tick for an earlier correction", async () => {
+    await propose();
+    await post("desk", { drop: key, why: "Bản ký ghi 642" });
+    expect(deps.mails.at(-1)).toMatchObject({ to: { personId: "lan" }, text: expect.stringMatching(/Bản\ský\sghi\s642/u) });
+    await propose("642");
+    expect((await withoutWrites(deps, () => confirm())).status).toBe(422);
+  });
+
+  it("takes one correction at a time", async () => {
+    await propose();
+    const statuses = await withoutWrites(deps, async () => [(await propose()).status, (await propose("642")).status]);
+    expect(statuses).toEqual([303, 409]);
+  });
+
+  it("is not confirmed if another submission took it meanwhile", async () => {
+    await propose();
+    await world.filePaper("MERIT_PROVINCE", ["Lê Dần"], "641");
+    expect((await withoutWrites(deps, () => confirm())).status).toBe(409);
+  });
+
+  it("stays if the digitally signed copy prints it", async () => {
+    await markSignedDigitally();
+    expect((await withoutWrites(deps, () => propose())).text).toContain("in sẵn số và ngày");
+  });
+
+  it("is not dated after its answer", async () => {
+    await deps.uploadScan(paperId, "evidence");
+    const answer = { number: "5/QĐ", date: "10/10/2022", issuer: "Tỉnh", granted: ids[0]! };
+    idOf(await deps.request("lan", paperId, { fields: answer }));
+    deps.setNow("2022-10-12T03:00:00.000Z");
+    const page = await withoutWrites(deps, () => post("lan", { number: "614", date: "11/10/2022", reason: "Gõ nhầm" }));
+    expect(page.text).toContain("không được sau ngày của văn bản trả lời");
+  });
+
+  it("reaches the dossiers with the sweep if the confirmation dies", async () => {
+    await propose();
+    const request = ask("desk", "renumber", { id: paperId }, { compared: key });
+    await cutOff(deps, "submissions.saveNumberChange", (dying) => submitSignedIn(dying, request));
+    expect(await listDifferences()).not.toEqual([]);
+    await sweepLater(deps);
+    expect(await listDifferences()).toEqual([]);
+  });
+});
