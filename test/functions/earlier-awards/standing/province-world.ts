@@ -8,6 +8,7 @@ import { submissionFixture } from "#test/functions/nominations/province-submissi
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 type Fields = Readonly<Record<string, string>>;
@@ -60,11 +61,14 @@ export async function createProvinceWorld() {
   const findLine = async (paperId: string, line: number) =>
     mapAnsweredLines(await deps.submissions.listAnswers(paperId)).get(line)!;
 
-  /** Posts the correction of a line. A field that is not given stays as it stands. */
+  /** Posts the correction of a line. A field that is not given stays as the form offers it. */
   async function enterCorrection(paperId: string, line: number, changes: Fields) {
     const { name, granted } = await findLine(paperId, line);
-    const fields = { name, award: granted!.award, reason: "Gõ nhầm", ...changes };
-    return enterAward(deps, ask("lan", `submission=${paperId}&line=${line}`, { unit: unitId }, fields));
+    const request = (fields?: Fields) =>
+      enterAward(deps, ask("lan", `submission=${paperId}&line=${line}`, { unit: unitId }, fields));
+    const form = parsePage(await request());
+    const paper = { number: form.hidden("number"), date: form.hidden("date") };
+    return request({ name, award: granted!.award, ...paper, reason: "Gõ nhầm", ...changes });
   }
 
   async function sendCorrection(paperId: string, line: number, changes: Fields) {
