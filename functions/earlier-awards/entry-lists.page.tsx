@@ -1,4 +1,3 @@
-import { correctionMessages } from "./correction/correction.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
@@ -12,6 +11,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { correctionMessages } from "./correction/correction.messages.ts";
 import type { PaperLine } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import type { entryForm } from "./entry-form.rules.ts";
@@ -26,7 +26,10 @@ const stateShapes = {
 
 export function EntryStateTag({ entry: { state, replacedBy } }: { readonly entry: EarlierAward }) {
   const { language } = usePageContext();
-  const text = replacedBy === undefined ? earlierAwardMessages[language].states[state] : correctionMessages[language].replacedState;
+  const text =
+    replacedBy === undefined
+      ? earlierAwardMessages[language].states[state]
+      : correctionMessages[language].replacedState;
   return <StateTag shape={stateShapes[state]} text={text} />;
 }
 

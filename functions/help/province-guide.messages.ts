@@ -1,8 +1,8 @@
-import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { registerMessages } from "#functions/campaigns/register/register.messages.ts";
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
+import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";

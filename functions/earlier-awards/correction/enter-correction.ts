@@ -22,7 +22,7 @@ import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { parseDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
-import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findConfirmerSeat, type PaperLine, type UnitScope } from "../earlier-award.rules.ts";
@@ -59,7 +59,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
       defaults: {
         name: line.name,
         award: line.granted?.award ?? listed.award,
-        number: answer.number,
+        number: submission.kind === "decision" ? String(getStandingNumber(submission).number) : answer.number,
         date: answer.date,
         wholePaper: "yes",
       },

@@ -21,6 +21,7 @@ import { localConfig } from "#infra/local/host/local-config.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import {
   type SubmissionFixture,
   submissionFixture,
@@ -57,8 +58,15 @@ function aRequest(who: string, query: string, params: Fields = {}, fields?: Fiel
   };
 }
 
-const openForm = (who: string, paperId: string, fields?: Fields, line = "0") =>
-  enterAward(deps, aRequest(who, `submission=${paperId}&line=${line}`, { unit: "htx-po-ko" }, fields));
+/** Opens the form, or posts it with the recorded number and date. */
+async function openForm(who: string, paperId: string, fields?: Fields, line = "0") {
+  const request = (posted?: Fields) =>
+    enterAward(deps, aRequest(who, `submission=${paperId}&line=${line}`, { unit: "htx-po-ko" }, posted));
+  if (!fields) return request();
+  const recorded = mapAnsweredLines(await deps.submissions.listAnswers(paperId)).get(Number(line))?.answer;
+  return request({ number: recorded?.number ?? "", date: "10/10/2022", ...fields });
+}
+
 const act = (who: string, id: string, action: string) =>
   answerEntry(deps, aRequest(who, "", { id }, { action, reason }));
 const readEntry = async (who: string, id: string) => parsePage(await showEntry(deps, aRequest(who, "", { id })));
@@ -268,8 +276,7 @@ it("offers the form from the paper and the entry, to those who may record the pa
     await readEntry("hoa", second),
   ];
   expect(pages.map(offers)).toEqual([true, true, false]);
-  for (const who of ["hoa", "binh"])
-    await expect(openForm(who, paperId)).rejects.toMatchObject({ name: "NotFound" });
+  for (const who of ["hoa", "binh"]) await expect(openForm(who, paperId)).rejects.toMatchObject({ name: "NotFound" });
   // A confirmer may correct the number and date alone.
   expect(parsePage(await openForm("desk", paperId)).labelled("Tên đúng")).toBeUndefined();
   for (const line of ["2", "-1", "", "x"])
@@ -362,6 +369,13 @@ it.each([
     number: 1,
     holders: [{ name: printed, about: expect.stringContaining("Kế toán, HTX Pô Kô") }],
   });
+});
+
+it("offers no certificates once no award of the decision stands", async () => {
+  const paperId = await commendTwo();
+  for (const id of await listEntryIds(paperId)) await act("desk", id, "refuse");
+  expect(parsePage(await deps.request("lan", paperId)).text).not.toMatch(/để in|tải về in/u);
+  await expect(deps.request("lan", `${paperId}?file=certificates`)).rejects.toMatchObject({ name: "NotFound" });
 });
 
 it("prints no giấy khen for a line that is missing or withdrawn", async () => {

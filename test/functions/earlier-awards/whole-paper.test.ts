@@ -84,7 +84,15 @@ async function recordPaper(names = three, award: AwardCode = "MERIT_PROVINCE") {
   const listLines = async () => [...mapAnsweredLines(await deps.submissions.listAnswers(paperId)).values()];
   const lines = await listLines();
   const openForm = (who: Viewer, fields?: Fields, line = 0) =>
-    enterAward(deps, aRequest(who, `submission=${paperId}&line=${line}`, { unit: unitOf(lines[line]!.name) }, fields));
+    enterAward(
+      deps,
+      aRequest(
+        who,
+        `submission=${paperId}&line=${line}`,
+        { unit: unitOf(lines[line]!.name) },
+        fields && { date: "10/10/2022", ...fields },
+      ),
+    );
   return {
     ids,
     paperId,
@@ -177,7 +185,9 @@ describe("a correction of a whole paper", () => {
     expect(await paper.listNumbers()).toEqual([641, 614, 614, 641, 641]);
     expect((await readEntry(admin, id)).text).toMatch(/Còn 2 tên vẫn ghi số, ngày cũ.*Lê Bảy.*Lê Chín/u);
     expect(
-      /Văn bản số (\d+)\/QĐ ngày [\d/]+ 4 được khen thưởng, 1 không/u.exec(parsePage(await deps.request("lan", paper.paperId)).text)?.[1],
+      /Văn bản số (\d+)\/QĐ ngày [\d/]+ 4 được khen thưởng, 1 không/u.exec(
+        parsePage(await deps.request("lan", paper.paperId)).text,
+      )?.[1],
     ).toBe("641");
   });
 

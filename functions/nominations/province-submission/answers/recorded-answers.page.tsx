@@ -109,7 +109,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
                 {lines.map((line) => (
                   <li>
                     {describe(line)}{" "}
-                    {lineAwardState(line, voidedIds) !== "voided" &&
+                    {lineAwardState(line, voidedIds) === "held" &&
                       !isSamePaper(line.answer, paper) &&
                       `(${cite(line.answer)}) `}
                     {state === "recorded" && !line.hasLeft && (

@@ -72,7 +72,7 @@ export function SettledSubmissionPage(props: Props) {
       errors={[...scanErrors, ...(answering?.form.errors ?? [])]}
     >
       <PageHead title={titleOf(props)} caption={submission.issuer} />
-      <StateNotice {...props} />
+      <StateNotice {...props} hasNoAwardLeft={kind === "decision" && certifiedLine === undefined} />
       <RenumberingNotices submission={submission} />
       <RemainingNotice {...props} />
       {props.voided.length > 0 && (
@@ -108,7 +108,7 @@ export function SettledSubmissionPage(props: Props) {
   );
 }
 
-function StateNotice({ submission, answers, remaining }: Props) {
+function StateNotice({ submission, answers, remaining, hasNoAwardLeft }: Props & { readonly hasNoAwardLeft: boolean }) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const { issue, state, kind, addressee } = submission;
@@ -138,10 +138,10 @@ function StateNotice({ submission, answers, remaining }: Props) {
     <Notice kind="done" title={messages.doneTitle}>
       <p>
         {addressee === undefined || !awaitsAnswer(submission)
-          ? `${messages.done(at)} ${remaining ? "" : messages.nothingLeft}`
+          ? `${messages.done(at)} ${remaining || hasNoAwardLeft ? "" : messages.nothingLeft}`
           : answerMessages[language].sent(at, addressee)}
       </p>
-      {kind === "decision" && <p>{answerMessages[language].secondPerson}</p>}
+      {kind === "decision" && !hasNoAwardLeft && <p>{answerMessages[language].secondPerson}</p>}
       {issue.through === "mailed-link" && <p>{submissionFactMessages[language].throughLink}</p>}
     </Notice>
   );

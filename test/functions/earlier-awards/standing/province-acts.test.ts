@@ -26,15 +26,21 @@ const names = ["Lê Văn Anh", "Phan Bảy", "Phan Chín", "Phan Dần"];
 const codes = { decision: "QĐ-LMHTX", proposal: "QĐ-UBND" };
 
 /** How the readers say that a recorded grant was withdrawn. */
-const withdrawn = ["Khen thưởng không được xác nhận", "Đã rút", "Đã hủy", "Ghi nhầm là được khen", "Không được tính, vì"];
+const withdrawn = [
+  "Khen thưởng không được xác nhận",
+  "Đã rút",
+  "Đã hủy",
+  "Ghi nhầm là được khen",
+  "Không được tính, vì",
+];
 
 async function fileAndGrant(kind: Kind): Promise<Followed> {
   const world = await createProvinceWorld();
-  if (kind === "decision") return { ...world, ...(await world.filePaper("COMMENDATION", names.slice(0, 2), "614")) };
+  if (kind === "decision") return { ...world, ...(await world.filePaper("COMMENDATION", names.slice(0, 2), "615")) };
 
   const { paperId, ids } = await world.filePaper("MERIT_PROVINCE", names, "7");
   await world.deps.uploadScan(paperId, "evidence");
-  const paper = Object.entries({ number: `614/${codes.proposal}`, date: "10/10/2022", issuer: "Tỉnh" });
+  const paper = Object.entries({ number: `615/${codes.proposal}`, date: "10/10/2022", issuer: "Tỉnh" });
   const outcomes = ["granted", "granted", "refused"].map((outcome, line): [string, string] => [outcome, ids[line]!]);
   idOf(await world.deps.request("lan", paperId, { fields: [...paper, ...outcomes] }));
   return { ...world, paperId, ids };
@@ -57,12 +63,12 @@ const listActs = (kind: Kind): Act<Followed>[] => [
     name: "the confirmed grant",
     perform: async ({ answer, findEntryId, paperId }) => {
       idOf(await answer("desk", await findEntryId(paperId, 0), "confirm", { together: "yes" }));
-      return { citations: [], facts: { name: names[0]!, number: `614/${codes[kind]}` } };
+      return { citations: [], facts: { name: names[0]!, number: `615/${codes[kind]}` } };
     },
   },
   correction("a correction", { name: "Lê Văn Ân" }),
   correction("a second correction", { name: "Lê Văn Ấn" }),
-  correction("a corrected number", { number: `641/${codes[kind]}` }),
+  correction("a corrected number", { number: `651/${codes[kind]}` }),
   {
     name: "the withdrawal",
     perform: async ({ deps, answer, findEntryId, paperId }) => {
@@ -81,7 +87,9 @@ const standing = (name: string, count: (world: Followed) => Promise<number>): To
 const readNumber = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1]);
 
 const commonTotals: Total<Followed>[] = [
-  standing("the count on the paper's page", async (world) => readNumber(await readPaperPage(world), /(\d+) được khen/u)),
+  standing("the count on the paper's page", async (world) =>
+    readNumber(await readPaperPage(world), /(\d+) được khen/u),
+  ),
   standing("the report's count", async (world) =>
     readNumber((await readReport(world)).join("|"), /(?:tặng cho |; )(\d+) cá nhân/u),
   ),

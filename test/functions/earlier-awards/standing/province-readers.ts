@@ -53,7 +53,7 @@ export function loadExport({ deps }: Followed): Promise<ExportedFiles> {
 const exportedFile =
   (path: string): Read =>
   async (world) =>
-    String((await loadExport(world)).get(path));
+    String((await loadExport(world)).get(path)).replaceAll(/<[^>]*>/gu, "");
 
 const readExportedDossier: Read = async (world) => {
   const row = readTable(await loadExport(world), "ho-so").find((one) => one["Mã hệ thống"] === world.ids[0]);
@@ -91,8 +91,10 @@ function listMailReaders(): Reader<Followed>[] {
 /** Lists every reader of an award that a province's paper grants. The API and the public pages state none. */
 export function listProvinceReaders(kind: "decision" | "proposal"): Reader<Followed>[] {
   const line = ["name", "number"];
-  const citing = (name: string, states: readonly string[], read: Read) => ({ name, states, ended: "cites", read }) as const;
-  const omitting = (name: string, states: readonly string[], read: Read) => ({ name, states, ended: "omits", read }) as const;
+  const citing = (name: string, states: readonly string[], read: Read) =>
+    ({ name, states, ended: "cites", read }) as const;
+  const omitting = (name: string, states: readonly string[], read: Read) =>
+    ({ name, states, ended: "omits", read }) as const;
   // Other lines share the number, so a list that omits the award still has that.
   const ownRow = async (world: Followed, rows: readonly string[]) => {
     const { name } = awardStanding(await findDossier(world));
@@ -101,7 +103,10 @@ export function listProvinceReaders(kind: "decision" | "proposal"): Reader<Follo
   };
   const certificates = omitting("the certificates", line, async (world) => {
     const { holders, words } = await loadCertificates(world);
-    return ownRow(world, holders.map(({ name }) => `${name} ${words.title}`));
+    return ownRow(
+      world,
+      holders.map(({ name }) => `${name} ${words.title}`),
+    );
   });
 
   return [
@@ -111,10 +116,15 @@ export function listProvinceReaders(kind: "decision" | "proposal"): Reader<Follo
     citing("the entry's page", line, async ({ deps, paperId, findEntryId }) =>
       readPage(showEntry(deps, ask("hoa", "", { id: await findEntryId(paperId, 0) }))),
     ),
-    citing("the unit's earlier awards", ["name"], ({ deps }) => readPage(enterAward(deps, ask("hoa", "", { unit: unitId })))),
+    citing("the unit's earlier awards", ["name"], ({ deps }) =>
+      readPage(enterAward(deps, ask("hoa", "", { unit: unitId }))),
+    ),
     omitting("the history that a later dossier is judged by", line, async (world) => {
       const awards = await world.deps.registry.listPastAwards(unitId);
-      return ownRow(world, awards.map((award) => JSON.stringify(award)));
+      return ownRow(
+        world,
+        awards.map((award) => JSON.stringify(award)),
+      );
     }),
     omitting("the awards that a later report is filled with", ["number"], async (world) => {
       const dossier = await findDossier(world);

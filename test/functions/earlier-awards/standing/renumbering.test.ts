@@ -51,7 +51,9 @@ describe("a decision's number", () => {
   });
 
   const listNumbers = () =>
-    Promise.all([0, 1, 2].map(async (line) => Number.parseInt((await world.findLine(paperId, line)).answer.number, 10)));
+    Promise.all(
+      [0, 1, 2].map(async (line) => Number.parseInt((await world.findLine(paperId, line)).answer.number, 10)),
+    );
 
   it("changes for all lines once it is confirmed, and frees the former", async () => {
     const id = await world.sendCorrection(paperId, 0, { number: "641", date: "09/10/2022" });
@@ -130,7 +132,8 @@ describe("a submission's number", () => {
     parsePage(await deps.request(who, `${paperId}?renumber`, { fields }));
   const propose = (number = "641") => post("lan", { number, date: "09/10/2022", reason: "Gõ nhầm số" });
   const confirm = (who: string | Viewer = "desk") => post(who, { compared: key });
-  const isAsked = async (viewer: Viewer) => (await loadTasks(deps, viewer)).rows.some(({ kind }) => kind === "renumbering");
+  const isAsked = async (viewer: Viewer) =>
+    (await loadTasks(deps, viewer)).rows.some(({ kind }) => kind === "renumbering");
 
   it("changes on the paper, its task and its dossiers once the desk confirms it", async () => {
     await propose();
@@ -170,7 +173,10 @@ describe("a submission's number", () => {
   it("is not confirmed by a tick for an earlier correction", async () => {
     await propose();
     await post("desk", { drop: key, why: "Bản ký ghi 642" });
-    expect(deps.mails.at(-1)).toMatchObject({ to: { personId: "lan" }, text: expect.stringMatching(/Bản\ský\sghi\s642/u) });
+    expect(deps.mails.at(-1)).toMatchObject({
+      to: { personId: "lan" },
+      text: expect.stringMatching(/Bản\ský\sghi\s642/u),
+    });
     await propose("642");
     expect((await withoutWrites(deps, () => confirm())).status).toBe(422);
   });
