@@ -25,7 +25,7 @@ export type Followed = ProvinceWorld & { readonly paperId: string; readonly ids:
 type Read = Reader<Followed>["read"];
 
 const readPage = async (reply: Promise<Reply>) => parsePage(await reply).text;
-const readBody = async (reply: Promise<Reply>) => Buffer.from((await reply).body ?? "").toString();
+const readBody = async (reply: Promise<Reply>) => Buffer.from((await reply).body).toString();
 const toJson = (content: unknown) => Promise.resolve(Buffer.from(JSON.stringify(content)));
 
 const findDossier = async ({ deps, ids }: Followed) => (await deps.nominations.find(ids[0]!))!;
