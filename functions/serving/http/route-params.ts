@@ -15,7 +15,7 @@ type ToParams<Route> = Route extends { readonly key: infer Key } ? Readonly<Reco
  * parameter which one of them lacks does not compile.
  */
 export type RouteParams<Name extends string> = ToParams<
-  Extract<ToRoutes<RouteTable>, { readonly file: `${string}/${Name}.ts` }>
+  Extract<ToRoutes<RouteTable>, { readonly file: `${string}/${Name}.handler.ts` }>
 >;
 
 /** Types a request's parameters by its route, which both hosts take from the manifest. */
