@@ -159,7 +159,6 @@ async function showReport(
       form: unticked ? refusal : confirmReportForm(pageContext.language).blank(),
       returnForm,
       returned: nomination.head?.returned,
-      merit: nomination.merit,
       figures: figureRows(facts),
       unit: facts.owner.name,
       preparedBy: nomination.head?.askedBy ?? "",

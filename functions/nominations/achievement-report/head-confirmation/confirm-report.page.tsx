@@ -22,7 +22,6 @@ type Props = {
   readonly seen: string;
   readonly status: "done" | "open" | "not-editable" | "unfinished";
   readonly changed: boolean;
-  readonly merit: string | undefined;
   /** The rows of the report's table: label, last year, this year, change. */
   readonly figures: readonly (readonly string[])[];
   /** The reason, if the head has sent this report back. */
@@ -81,11 +80,6 @@ export function ConfirmReportPage(props: Props) {
         })}
       />
       <div class="card">
-        {props.merit !== undefined && (
-          <p class="merit" lang="vi">
-            {props.merit}
-          </p>
-        )}
         <div lang="vi">
           <SummaryList rows={props.figures.map(toFigureRow)} />
         </div>

@@ -1,6 +1,7 @@
 import { isStage, type StageName } from "#schemas/catalogue/stages.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 
 /** A stage that a nomination has passed. */
@@ -8,7 +9,7 @@ export type StageResult = {
   readonly stage: StageName;
   readonly at: Instant;
   /** Absent for a review, and for a vote whose counts are secret. */
-  readonly votes?: { readonly agree: number; readonly basis: number; readonly needed: number };
+  readonly votes?: { readonly agree: number; readonly basis: number; readonly needed?: number };
   readonly sessionId?: string;
 };
 
@@ -34,4 +35,14 @@ export function listStageResults(events: readonly NominationEvent[]): readonly S
       },
     ];
   });
+}
+
+/** A conference's event has no counts, so they come from the nomination. */
+export function withConferenceVotes(
+  results: readonly StageResult[],
+  votes: Nomination["clusterVotes"],
+): readonly StageResult[] {
+  const latest = results.findLast(({ stage }) => stage === "cluster-vote");
+  if (votes?.meetingId === undefined) return results;
+  return results.map((result) => (result === latest ? { ...result, votes } : result));
 }

@@ -15,7 +15,7 @@ import { approveGroup, loadSelection } from "./approve-group.ts";
 import { loadReviewTable, loadTableScope, type TableScope } from "./load-review-table.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import { ReviewListPage } from "./review-list.page.tsx";
-import type { GroupResult } from "./review-queue.rules.ts";
+import { type GroupResult, listKeptTables } from "./review-queue.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -103,13 +103,14 @@ function chooseStatus(result: GroupResult | undefined) {
 
 /** Leads to the next page, then to the next alliance, and last to the queue. A list stays on its page. */
 function buildNextUrl(
-  { pageContext, form, params }: LinkRequest,
+  { pageContext, form, params, query: shownQuery }: LinkRequest,
   { members, nextTable }: TableScope,
   approved: number,
 ): string {
   const from = form.get("next");
   const query = new URLSearchParams({ ...(from !== null && { from }), approved: String(approved) });
-  if (form.has("hold")) query.set("kept", params.nomination);
+  const keptTables = new Set([...listKeptTables(shownQuery), ...(form.has("hold") ? [params.nomination] : [])]);
+  for (const table of keptTables) query.append("kept", table);
   const path =
     from !== null || members
       ? pagePathname(pageContext)

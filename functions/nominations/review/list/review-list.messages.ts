@@ -5,6 +5,7 @@ export const reviewListMessages = defineMessages({
   vi: {
     title: (name: string, count: number) =>
       count === 0 ? `${name}: không còn hồ sơ chờ ý kiến` : `${name}: ${count} hồ sơ chờ ý kiến`,
+    pageTitle: (name: string, count: number) => `${name}: trang này có ${count} hồ sơ chờ ý kiến`,
     part: (count: number) => `Trang này có ${count} hồ sơ.`,
     recused: (count: number) => `${count} hồ sơ khác do người khác thẩm định, vì ông/bà có liên quan.`,
     separate: (count: number) => `${count} hồ sơ cần xét riêng`,
@@ -54,6 +55,7 @@ export const reviewListMessages = defineMessages({
   },
   en: {
     title: (name, count) => `${name}: ${count === 0 ? "nothing" : count} waiting for your answer`,
+    pageTitle: (name, count) => `${name}: ${withCount(count, "dossier")} to review on this page`,
     part: (count) => `This page has ${count}.`,
     recused: (count) => `Someone else must appraise ${count} more, because you are recused.`,
     separate: (count) => `${count} to appraise separately`,

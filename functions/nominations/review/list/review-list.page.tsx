@@ -24,7 +24,7 @@ import type { listReviewForm } from "../review-form.rules.ts";
 import { reviewMessages } from "../review.messages.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
 import { EarliestDue, LastAnswerNotice } from "./review-queue.page.tsx";
-import type { GroupResult } from "./review-queue.rules.ts";
+import { type GroupResult, withKeptTables } from "./review-queue.rules.ts";
 import { ReviewTable } from "./review-table.page.tsx";
 
 type Props = {
@@ -41,7 +41,9 @@ export function ReviewListPage(props: Props) {
   const { language } = pageContext;
   const { name, total, reviews, recusedCount, next, nextTable, now } = props.content;
   const messages = reviewListMessages[language];
-  const title = messages.title(name, total);
+  // The total still counts the dossiers that were just approved, until their workflows have moved them on.
+  const isTotalStale = props.cursor !== undefined && props.query.has("approved");
+  const title = isTotalStale ? messages.pageTitle(name, reviews.length) : messages.title(name, total);
 
   const stages = new Set(reviews.map(({ stage }) => getStageRule(stage.stage).title[language]));
   const queueUrl = pendingReviewsUrl(pageContext);
@@ -55,7 +57,7 @@ export function ReviewListPage(props: Props) {
       <PageHead title={title} {...(stages.size > 0 && { caption: [...stages].join(" · ") })} />
       {reviews.length > 0 && (
         <p>
-          {total > reviews.length && messages.part(reviews.length)} {messages.queue.due}:{" "}
+          {!isTotalStale && total > reviews.length && messages.part(reviews.length)} {messages.queue.due}:{" "}
           <EarliestDue counts={reviews.flatMap(({ nomination }) => toOpenCount(nomination) ?? [])} now={now} />
         </p>
       )}
@@ -68,7 +70,9 @@ export function ReviewListPage(props: Props) {
       {reviews.length > 0 && <p class="facts">{concernMessages[language].checked}</p>}
       <PageLinks next={next} parameter="from" />
       <div class="acts">
-        {nextTable !== undefined && <a href={`${queueUrl}/${nextTable}`}>{messages.nextTable}</a>}
+        {nextTable !== undefined && (
+          <a href={withKeptTables(`${queueUrl}/${nextTable}`, props.query)}>{messages.nextTable}</a>
+        )}
         <a href={queueUrl}>{pendingReviewMessages[language].back}</a>
       </div>
     </Layout>
@@ -164,7 +168,7 @@ function SeparateReviews({ content }: Props) {
   );
 }
 
-function ApprovalForm({ content, cursor, form }: Props) {
+function ApprovalForm({ content, cursor, form, query }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = reviewListMessages[language];
@@ -177,13 +181,12 @@ function ApprovalForm({ content, cursor, form }: Props) {
     href: `#row-${id}`,
     concerns,
   }));
-  const query = cursor === undefined ? "" : `?from=${encodeURIComponent(cursor)}`;
 
   return (
     <>
       <h2 id="together">{messages.together(nominations.length)}</h2>
       {nominations.length > maxNamesAtOnce && <ConcernRoster nominees={named} isBrief />}
-      <Form form={form} action={pagePathname(pageContext) + query} draftChoices>
+      <Form form={form} action={withKeptTables(pagePathname(pageContext), query, cursor)} draftChoices>
         {content.next !== undefined && <input type="hidden" name="next" value={content.next} />}
         <ReviewTable content={content} nominations={nominations} heldIds={form.input.getAll("hold")} />
         <h3>{reviewMessages[language].answer}</h3>

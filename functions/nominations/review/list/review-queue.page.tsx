@@ -11,7 +11,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { AnswerRecordedNotice } from "../../dossier/view/dossier-parts.page.tsx";
 import { parseReviewPath, pendingReviewsUrl } from "../../stages/waiting.rules.ts";
 import { reviewListMessages } from "./review-list.messages.ts";
-import type { QueueRow } from "./review-queue.rules.ts";
+import { listKeptTables, type QueueRow } from "./review-queue.rules.ts";
 
 export type QueueProps = {
   readonly rows: readonly QueueRow[];
@@ -98,26 +98,35 @@ export function EarliestDue({ counts, now }: Pick<QueueRow, "counts"> & Pick<Que
 }
 
 /**
- * Confirms the answer that led here: `after` names one review, `approved` counts a table's, and `kept` names that table
- * if some were held back.
+ * Confirms the answer that led here: `after` names one review, `approved` counts a table's, and `kept` names each table
+ * in which some were held back.
  */
 export function LastAnswerNotice({ query }: { readonly query: URLSearchParams }) {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
   const approved = query.get("approved") ?? "";
-  const kept = query.get("kept") ?? "";
+  const keptLinks = listKeptTables(query).map((table, index, all) => (
+    <p class="action">
+      <a href={`${pendingReviewsUrl(pageContext)}/${table}`}>
+        {messages.kept}
+        {all.length > 1 && ` (${index + 1})`}
+      </a>
+    </p>
+  ));
   if (/^\d{1,3}$/u.test(approved))
     return (
       <Notice kind="done" title={messages.approved(Number(approved))}>
-        {/^[\w-]+$/u.test(kept) && (
-          <p class="action">
-            <a href={`${pendingReviewsUrl(pageContext)}/${kept}`}>{messages.kept}</a>
-          </p>
-        )}
+        {keptLinks}
       </Notice>
     );
+
   const after = query.get("after") ?? "";
   return (
-    <AnswerRecordedNotice done={parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`} />
+    <>
+      <AnswerRecordedNotice
+        done={parseReviewPath(...after.split("/")) && `${pendingReviewsUrl(pageContext)}/${after}`}
+      />
+      {keptLinks}
+    </>
   );
 }

@@ -81,3 +81,14 @@ export function chooseFirstPath(first: ListedNomination, waiting: readonly Liste
   );
   return table !== undefined && together.length > 1 ? table : (submittedListId(first) ?? buildReviewPath(first));
 }
+
+/** The tables in which the reviewer has held dossiers back on her way here. */
+export const listKeptTables = (query: URLSearchParams): string[] =>
+  query.getAll("kept").filter((path) => /^[\w-]+$/u.test(path));
+
+/** Carries those tables on to another page. */
+export function withKeptTables(path: string, shownQuery: URLSearchParams, cursor?: string): string {
+  const query = new URLSearchParams(cursor === undefined ? {} : { from: cursor });
+  for (const table of listKeptTables(shownQuery)) query.append("kept", table);
+  return query.size === 0 ? path : `${path}?${query.toString()}`;
+}

@@ -176,3 +176,19 @@ it("gives a dossier's holder, and nobody else, the button that opens its review"
     expect(headers?.["location"]).toContain(person === "lan" ? `/${id}/1-` : "gone");
   }
 });
+
+it("keeps the link to held-back dossiers through a later table", async () => {
+  await atDesk(1);
+  await atDesk(3, { allianceId: "lm-lam-dong" });
+  const later = { path: tableOf("lm-lam-dong"), query: `approved=1&kept=${tableOf("lm-kon-tum")}` };
+  const { root, served } = await open(undefined, later);
+  const [, query = ""] = root.querySelector("main form")!.getAttribute("action")!.split("?");
+  expect((await open([...served, ...agree], { ...later, query })).location).toContain(`kept=${tableOf("lm-kon-tum")}`);
+});
+
+it("counts only its own rows on the page that follows an approval", async () => {
+  for (let number = 1; number <= 62; number += 1) await atDesk(number);
+  const { location } = await open([...(await open()).served, ...agree]);
+  const { root } = await open(undefined, { query: location.split("?")[1] });
+  expect(root.querySelector("h1")?.textContent).toBe("Kon Tum: trang này có 2 hồ sơ chờ ý kiến");
+});
