@@ -22,6 +22,7 @@ export const sweepDependencies = [
   providers.registry,
   providers.registrySheets,
   providers.seatChanges,
+  providers.seating,
   providers.sessions,
   providers.submissions,
   providers.taskSources,

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Instant, LocalDate, PositiveInt } from "../primitives.ts";
+import { Id, Instant, LocalDate, PositiveInt } from "../primitives.ts";
 
 /** A move of a deadline. Time alone never moves one. */
 export const DeadlineExtension = z.object({
@@ -55,6 +55,8 @@ export const WaitHistory = z.object({
   isShareOutOfReach: z.literal(true).optional(),
   /** When the sweep found no place left for a returned dossier. Unlike `voteObstacle`, it lets nobody refuse it. */
   noPlaceSince: Instant.optional(),
+  /** The meeting's record that was sent back with it. Read it through `findReturnedMeetingId`. */
+  returnedMeetingId: Id.optional(),
   /** The council's day that the deadline follows, and the deadline that the vote would have without it. */
   council: z.object({ day: LocalDate, ownDue: Instant }).optional(),
 });
@@ -98,4 +100,10 @@ export function hasResumedSinceVote(wait: Pick<WaitHistory, "extensions"> | unde
 export function findUndecidedSince(wait: Pick<WaitHistory, "extensions"> | undefined): Instant | undefined {
   if (hasResumedSinceVote(wait)) return undefined;
   return wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided")?.at;
+}
+
+/** The record that the leader has to correct. After a ballot or a hold, the nomination may no longer be part of it. */
+export function findReturnedMeetingId({ returnedMeetingId, extensions = [] }: WaitHistory = {}): Id | undefined {
+  const last = extensions.findLast(({ reason }) => reason !== "intake" && reason !== "day-off");
+  return last?.reason === "reassigned" ? returnedMeetingId : undefined;
 }

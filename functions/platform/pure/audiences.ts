@@ -30,6 +30,7 @@ export const audiences = {
   /** A cluster's leader is the voter of its leading alliance, and a bloc's a unit's officer. */
   sessionOrganisers: { roles: [...deskRoles, ...blocRoles, "cluster-voter"] },
   blocMembers: { roles: blocRoles, hidden: true },
+  clusterMembers: { roles: [...blocRoles, "cluster-voter"], hidden: true },
   meetingAuthors: { roles: [...blocRoles, "cluster-voter"], hidden: true },
   meetingReaders: {
     roles: [...deskRoles, ...blocRoles, "cluster-voter", "council-member", "council-chair"],

@@ -6,7 +6,13 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { type IconName, StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { blocsPath, newBlocSessionPath, newMeetingPath } from "#functions/votes/session/bloc-paths.rules.ts";
+import { waitingDossierMessages } from "#functions/votes/bloc-meeting/dossiers/waiting-dossiers.messages.ts";
+import {
+  blocsPath,
+  newBlocSessionPath,
+  newMeetingPath,
+  waitingDossiersPath,
+} from "#functions/votes/session/bloc-paths.rules.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Cluster, Organisation, Season } from "#schemas/registry/registry.ts";
@@ -92,7 +98,7 @@ export function BlocsPage(props: Props) {
           ),
           pledged: `${row.pledged}/${row.bloc.members.length}`,
           dossiers: String(row.dossiers),
-          result: <Result row={row} />,
+          result: <Result row={row} season={season} />,
           actions: row.isOrganiser ? <Actions {...props} row={row} /> : "",
         }))}
         total={
@@ -117,7 +123,7 @@ export function BlocsPage(props: Props) {
   );
 }
 
-function Result({ row }: { readonly row: BlocRow }) {
+function Result({ row, season }: Pick<Props, "season"> & { readonly row: BlocRow }) {
   const { language } = usePageContext();
   const messages = blocMessages[language];
   return (
@@ -128,6 +134,14 @@ function Result({ row }: { readonly row: BlocRow }) {
           {rank}. {name} <span class="facts">{shortAwardName(award)[language]}</span>
         </div>
       ))}
+      {season && row.state !== "none" && row.state !== "done" && (
+        <div class="row-acts">
+          <a href={waitingDossiersPath(season, row.bloc)}>
+            {waitingDossierMessages[language].link}
+            <span class="hidden"> – {row.bloc.name}</span>
+          </a>
+        </div>
+      )}
       {row.sessions.map(({ id, opensAt }) => (
         <div class="row-acts">
           <a href={routes.session(id)}>{messages.ballot(formatShortDate(toLocalDate(opensAt)))}</a>

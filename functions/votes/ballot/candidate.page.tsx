@@ -21,12 +21,15 @@ import type { Pledge } from "#schemas/registry/pledge.ts";
 import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import type { Candidate, EarlierAwards } from "#schemas/votes/session.ts";
 import { ConferenceMinutes, type MinutedMeeting } from "../bloc-meeting/conference-minutes.page.tsx";
+import { waitingDossierMessages } from "../bloc-meeting/dossiers/waiting-dossiers.messages.ts";
 import { listCandidateFacts } from "../session/view/candidate-facts.rules.ts";
 import { ballotMessages } from "./ballot.messages.ts";
 
 type Props = {
   /** The page is shown inside the ballot. */
   readonly isFramed: boolean;
+  /** The list that led here, unless a ballot did. */
+  readonly listPath?: string | undefined;
   readonly candidate: Candidate;
   /** The current record, for the province's submission, which may follow the start of the vote. */
   readonly nomination?: Nomination | undefined;
@@ -71,7 +74,13 @@ export function CandidatePage(props: Props) {
         lead={listCandidateFacts(candidate).join(" · ")}
       />
       <CandidateDossier {...props} leadsWithSummary={props.concerns.some(needsOwnAnswer)} />
-      <p class="hint">{ballotMessages[language].back}</p>
+      {props.listPath === undefined ? (
+        <p class="hint">{ballotMessages[language].back}</p>
+      ) : (
+        <p class="action">
+          <a href={props.listPath}>{waitingDossierMessages[language].back}</a>
+        </p>
+      )}
     </Layout>
   );
 }

@@ -1,48 +1,19 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
-import { findSignedPledge } from "#functions/campaigns/find-pledge.ts";
-import { loadDossierConcerns } from "#functions/nominations/concerns/load-concerns.ts";
-import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { nameForDownload } from "#functions/nominations/documents/files.rules.ts";
-import {
-  redirectToSubmissionFile,
-  redirectToSubmittedFile,
-} from "#functions/nominations/documents/redirect-to-submitted-file.ts";
-import { extractAnsweredObjections } from "#functions/nominations/dossier/objections.rules.ts";
-import { loadResubmission } from "#functions/nominations/dossier/view/load-resubmission.ts";
-import { listStageResults } from "#functions/nominations/dossier/view/stage-results.rules.ts";
-import { loadCandidateAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import { parseSubmissionFileName } from "#functions/nominations/province-submission/province-submission.rules.ts";
-import { extractRequests, findAddendumFile } from "#functions/nominations/questions/council-requests.rules.ts";
-import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import type { Deps } from "#functions/ports/deps.ts";
-import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
-import { frameable, htmlReplyWithFrames, isFramedRequest } from "#functions/serving/http/framing.ts";
+import { frameable } from "#functions/serving/http/framing.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
-import type { Candidate, Session } from "#schemas/votes/session.ts";
-import type { MinutedMeeting } from "../bloc-meeting/conference-minutes.page.tsx";
 import { isRoundOver, withBallotDraft } from "./ballot-draft.rules.ts";
-import { CandidatePage } from "./candidate.page.tsx";
+import { candidateDossierDependencies, serveCandidateDossier } from "./candidate-dossier.ts";
 
 type LinkRequest = Pick<PageRequest<{ id: string; file?: string }>, "params" | "pageContext" | "query"> & {
   readonly token: string;
 };
 
-const dependencies = [
-  providers.clock,
-  providers.hasher,
-  providers.files,
-  providers.links,
-  providers.nominations,
-  providers.readWordText,
-  providers.registry,
-  providers.sessions,
-  providers.submissions,
-];
+const dependencies = [...candidateDossierDependencies, providers.links];
 
 /** Serves a nominee's dossier, or one of its files, to the holder of a ballot link. */
 export async function showCandidateDossier(deps: DepsFrom<typeof dependencies>, request: LinkRequest): Promise<Reply> {
@@ -59,95 +30,7 @@ export async function showCandidateDossier(deps: DepsFrom<typeof dependencies>, 
   const candidate = session?.candidates.find(({ nominationId }) => nominationId === params.id);
   if (!session || !candidate) throw new NotFound(`The requested candidate is not in session ${link.subjectId}`);
 
-  const listed = { ...(await loadListedDossier(deps, candidate)), candidate };
-  if (params.file !== undefined) return openFile(deps, request, listed, params.file);
-
-  const props = await loadDossierPage(deps, session, listed);
-  return htmlReplyWithFrames(pageContext, CandidatePage, { ...props, isFramed: isFramedRequest(request) });
-}
-
-type ListedDossier = Awaited<ReturnType<typeof loadListedDossier>> & { readonly candidate: Candidate };
-
-/** Opens the province's submission, a page of a conference's minutes, an addendum or one of the dossier's own files. */
-async function openFile(
-  deps: DepsFrom<typeof dependencies>,
-  request: LinkRequest,
-  { candidate, dossier, files, nomination }: ListedDossier,
-  fileId: string,
-): Promise<Reply> {
-  const open = fileOpenerFor(deps, request);
-  const submissionFile = parseSubmissionFileName(fileId);
-  if (submissionFile) return redirectToSubmissionFile(deps, nomination?.provinceSubmission, submissionFile, open);
-
-  const conference = await loadConference(deps, candidate);
-  const minutes = conference?.minutes.find(({ id }) => id === fileId);
-  if (minutes) return open(minutes, await deps.files.createViewUrl(minutes));
-
-  const reference = nomination?.reference;
-  const addendum = findAddendumFile(await deps.nominations.listEvents(candidate.nominationId), fileId);
-  if (addendum) return open(addendum, await deps.files.createViewUrl(nameForDownload(addendum, reference)));
-
-  return redirectToSubmittedFile(deps, { dossier, files, reference }, fileId, open);
-}
-
-async function loadDossierPage(deps: DepsFrom<typeof dependencies>, session: Session, listed: ListedDossier) {
-  const { candidate, dossier, nomination } = listed;
-  const conference = await loadConference(deps, candidate);
-  const [histories, pledge, events, concerns] = await Promise.all([
-    loadCandidateAwards(deps, [candidate]),
-    loadPledge(deps, session, candidate),
-    deps.nominations.listEvents(candidate.nominationId),
-    loadDossierConcerns(deps, nomination),
-  ]);
-
-  return {
-    ...listed,
-    concerns,
-    resubmission: await loadResubmission(deps, dossier, events),
-    conference,
-    history: histories.get(candidate.nominationId) ?? [],
-    pledge,
-    results: listStageResults(events),
-    requests: extractRequests(events),
-    consulted: extractConsultations(events, deps.clock.now()),
-    objections: extractAnsweredObjections(events),
-  };
-}
-
-async function loadConference(
-  { sessions }: Pick<Deps, "sessions">,
-  { clusterVotes }: Candidate,
-): Promise<MinutedMeeting | undefined> {
-  const id = clusterVotes?.meetingId;
-  if (id === undefined) return undefined;
-  const [meeting, files] = await Promise.all([sessions.findMeeting(id), sessions.listMeetingFiles(id)]);
-  return meeting && { meeting, minutes: currentFiles(files) };
-}
-
-async function loadPledge({ registry }: Pick<Deps, "registry">, { seasonId }: Session, { organisationId }: Candidate) {
-  const lookups = [registry.findSeason(seasonId), registry.findOrganisation(organisationId)] as const;
-  return findSignedPledge({ registry }, ...(await Promise.all(lookups)));
-}
-
-/** Loads the dossier version that was current when the list was fixed, ignoring later submissions. */
-async function loadListedDossier(
-  { nominations }: Pick<Deps, "nominations">,
-  { nominationId, dossierVersion, dossierHash }: Candidate,
-) {
-  const [dossier, allFiles, nomination] = await Promise.all([
-    nominations.findDossier(nominationId, dossierVersion),
-    nominations.listFiles(nominationId),
-    nominations.find(nominationId),
-  ]);
-  if (dossier?.hash !== dossierHash) return { dossier: undefined, files: [], scores: undefined, nomination };
-  const files = filesOfVersion(dossier, allFiles);
-  const scores = nomination?.dossierHash === dossierHash ? nomination.scoreSheet : undefined;
-  return {
-    dossier,
-    files,
-    nomination,
-    scores: scores ?? (dossier.scores && { lines: dossier.scores }),
-  };
+  return serveCandidateDossier(deps, { ...request, pageContext }, { candidate, seasonId: session.seasonId });
 }
 
 export const handler = page({

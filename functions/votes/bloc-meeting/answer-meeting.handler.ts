@@ -33,6 +33,7 @@ import type { MeetingObstacle } from "./bloc-meeting.messages.ts";
 import { BlocMeetingPage, type MeetingPageProps } from "./bloc-meeting.page.tsx";
 import { isMeetingCurrent, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 import { loadNamedCancellations } from "./cancelled-ballots.ts";
+import { listRunnersUp } from "./conference.rules.ts";
 import { mayConfirmMeeting } from "./confirmer.rules.ts";
 import {
   areVotesOpen,
@@ -188,6 +189,8 @@ async function sendBack(deps: MeetingDeps, context: Context, by: ActedBy): Promi
 
 async function confirm(deps: MeetingDeps, context: Context, by: ActedBy): Promise<BlocMeeting | Reply> {
   const { meeting, request } = context;
+  if (listRunnersUp(meeting).length > 0) return show(deps, context, { obstacle: "vacated" }, 409);
+
   const confirmForm = meetingAnswerForms(request.pageContext.language).confirm.parse(request.form);
   if (!confirmForm.values) return show(deps, context, { confirmForm }, 422);
 

@@ -8,6 +8,7 @@ import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Cluster, Person, Seat } from "#schemas/registry/registry.ts";
+import { clusterVoteDue } from "#schemas/rules/intake.rules.ts";
 import { leaderSeat, memberSeat, overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
@@ -41,7 +42,11 @@ export async function finishMeeting(deps: ApplyDeps, id: Id): Promise<void> {
  * Brings a meeting's nominations in line with its state, and sends its emails. They wait for a second person while it
  * is sent, for the leader while it is a draft, and get its result once it is confirmed. Idempotent.
  */
-export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc }: BlocInSeason): Promise<void> {
+export async function applyMeeting(
+  deps: ApplyDeps,
+  meeting: BlocMeeting,
+  { season, bloc }: BlocInSeason,
+): Promise<void> {
   const { state, entries, returned } = meeting;
   if (state === "confirmed") return;
 
@@ -51,7 +56,7 @@ export async function applyMeeting(deps: ApplyDeps, meeting: BlocMeeting, { bloc
   await mapInBatches(entries, (entry) =>
     state === "confirming"
       ? recordResult(deps, meeting, { bloc, hash }, entry)
-      : moveNomination(deps, meeting, { bloc, holder, authors }, entry),
+      : moveNomination(deps, meeting, { season, bloc, holder, authors }, entry),
   );
 
   const facts = { meeting, bloc, publicUrl: deps.publicUrl };
@@ -91,12 +96,12 @@ async function loadResultRecipients(deps: ApplyDeps, bloc: Cluster, organisers: 
   return [...new Map(people.map((person) => [person.id, person])).values()];
 }
 
-type Handover = { readonly bloc: Cluster; readonly holder: Seat; readonly authors: Person[] };
+type Handover = BlocInSeason & { readonly holder: Seat; readonly authors: Person[] };
 
 const moveNomination = (
   deps: ApplyDeps,
   { id, state, authorIds, date }: BlocMeeting,
-  { bloc, holder, authors }: Handover,
+  { season, bloc, holder, authors }: Handover,
   { nominationId, visit }: Entry,
 ): Promise<void> =>
   retryOnConflict(async () => {
@@ -115,18 +120,20 @@ const moveNomination = (
     // Those who read the nomination do not get the addresses.
     const accounts = authors.map((one) => ({ id: one.id, name: one.name, ties: one.ties ?? [] }));
     // Only the vote waits for the end of intake, not its confirmation.
-    const confirmBy = dueOfWait(stage.stage, deps.clock.now());
+    const due = isSent ? dueOfWait(stage.stage, deps.clock.now()) : clusterVoteDue(season, before.since);
+    const isDueMoved = isSent ? due < stage.due : due > stage.due;
 
-    const { after, event } = applyReassignment(
+    const { after: moved, event } = applyReassignment(
       {
         ...nomination,
         clusterId: bloc.id,
         ...(isSent && { blocMeeting: { id, authorIds, authors: accounts } }),
       },
-      isSent && confirmBy < stage.due ? { ...stage, due: confirmBy } : stage,
+      isDueMoved ? { ...stage, due } : stage,
       holder,
       { actor: { kind: "system" }, at: deps.clock.now(), reason },
     );
+    const after = isSent ? moved : { ...moved, wait: { ...moved.wait, returnedMeetingId: id } };
     await saveEdit(deps, { before, after, events: [event], stage: { ...stage, holder } });
   });
 

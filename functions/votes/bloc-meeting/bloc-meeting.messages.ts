@@ -1,6 +1,8 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
+type ExcessVotes = Readonly<Record<"flags" | "present" | "total", number>>;
+
 export const blocMeetingMessages = defineMessages({
   vi: {
     record: "Ghi kết quả cuộc họp",
@@ -46,7 +48,12 @@ export const blocMeetingMessages = defineMessages({
     withdrawn: "Đã rút hồ sơ",
     minuted: (result: string, rank: number) => `${result} (biên bản xếp thứ ${rank})`,
     withdrawalRule:
-      "Đơn vị rút hồ sơ trước khi kết quả được xác nhận thì không giữ suất; các đơn vị xếp sau được đôn lên.",
+      "Đơn vị rút hồ sơ trước khi kết quả được xác nhận thì không giữ suất; chỉ các đơn vị đã được xếp hạng sau đơn vị đó mới được đôn lên.",
+    vacated: (names: string) => `Một suất vừa trống, mà các đơn vị sau đủ phiếu: ${names}`,
+    vacatedNext:
+      "Kết quả này phải được sửa rồi mới xác nhận được. Cụm trưởng xếp hạng cho đơn vị nhận suất đó, hoặc ghi lý do để trống.",
+    excessVotes: ({ total, present, flags }: ExcessVotes) =>
+      `Tổng số phiếu đồng ý là ${total}, nhiều hơn ${present} Liên minh dự họp nhân ${flags} Cờ. Hội nghị được phép như vậy; xin đối chiếu số phiếu với biên bản.`,
     rankTwice: (rank: string, name: string) => `Thứ ${rank} đã ghi cho ${name}; mỗi thứ hạng chỉ có một đơn vị`,
     repeated: (name: string, hasVotes: boolean) =>
       `${name} đã được đề nghị bằng một hồ sơ khác. Với hồ sơ thừa này, xin chọn “Không đề nghị”${hasVotes ? " và ghi 0 phiếu" : ""}`,
@@ -60,6 +67,7 @@ export const blocMeetingMessages = defineMessages({
       confirming: "Đang ghi vào hồ sơ",
       confirmed: "Đã xác nhận",
     },
+    toCorrect: "Cần sửa",
     state: "Tình trạng",
     sentBy: "Người gửi",
     confirmedBy: "Người xác nhận",
@@ -89,6 +97,7 @@ export const blocMeetingMessages = defineMessages({
       outdated: "Danh sách hồ sơ, thành viên, quy chế hoặc số suất đã thay đổi. Xin mở “Sửa kết quả” và lưu lại.",
       frozen: "Có hồ sơ đang tạm dừng xét. Xin chờ đến khi được xét tiếp, hoặc trả lại để ghi lại kết quả.",
       repeated: "Có đơn vị được xếp hạng hai lần, bằng hai hồ sơ. Xin trả lại để sửa.",
+      vacated: "Một đơn vị được đề nghị đã rút hồ sơ, nên chưa xác nhận được. Xin trả lại để sửa.",
       changed: "Kết quả này vừa thay đổi, nên chưa có gì được ghi. Xin xem lại.",
     },
   },
@@ -133,7 +142,12 @@ export const blocMeetingMessages = defineMessages({
     withdrawn: "Withdrawn",
     minuted: (result, rank) => `${result} (rank ${rank} in the minutes)`,
     withdrawalRule:
-      "A unit that withdraws before the result is confirmed takes no place, and those ranked behind it move up.",
+      "A unit that withdraws before the result is confirmed takes no place, and only those ranked behind it move up.",
+    vacated: (names) => `A place has become free, and these nominees have enough votes: ${names}`,
+    vacatedNext:
+      "This result must be corrected before it can be confirmed. The leader gives the place, or writes why it stays empty.",
+    excessVotes: ({ total, present, flags }) =>
+      `The ${total} votes in favour are more than ${withCount(present, "alliance")} present times ${withCount(flags, "flag")}. A meeting may vote so. Please compare the votes with the minutes.`,
     rankTwice: (rank, name) => `${name} already has rank ${rank}; each rank is for one unit`,
     repeated: (name, hasVotes) =>
       `${name} is already proposed through another dossier. For this one, choose “Not proposed”${hasVotes ? " and enter 0 votes" : ""}`,
@@ -147,6 +161,7 @@ export const blocMeetingMessages = defineMessages({
       confirming: "Being recorded",
       confirmed: "Confirmed",
     },
+    toCorrect: "To be corrected",
     state: "State",
     sentBy: "Sent by",
     confirmedBy: "Confirmed by",
@@ -178,6 +193,7 @@ export const blocMeetingMessages = defineMessages({
         "The nominations, members, regulation or places have changed. Open “Correct the result” and save it again.",
       frozen: "A nomination is on hold. Wait until the hold is lifted, or send the result back.",
       repeated: "A unit is ranked twice, through two dossiers. Send the result back for correction.",
+      vacated: "A proposed nominee has withdrawn, so nothing was confirmed. Send the result back for correction.",
       changed: "This result has just changed, so nothing was recorded. Please check it again.",
     },
   },

@@ -23,6 +23,7 @@ import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messag
 import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 import { CancelledBallotsNotice, type NamedCancellation } from "./cancelled-ballots.page.tsx";
 import { describeCount } from "./conference-form.rules.ts";
+import { findExcessVotes, listRunnersUp } from "./conference.rules.ts";
 
 export type MeetingPageProps = {
   readonly season: Season;
@@ -61,7 +62,7 @@ export function BlocMeetingPage(props: MeetingPageProps) {
       )}
       <PendingUploads status={uploadStatus} />
       <PageHead title={messages.title} caption={`${bloc.name} · ${season.name}`} />
-      <MeetingNotices meeting={meeting} />
+      <MeetingNotices meeting={meeting} season={season} />
       <CancelledBallotsNotice cancellations={props.cancellations} />
       <MeetingSummary meeting={meeting} />
       <MeetingResults meeting={meeting} />
@@ -82,16 +83,19 @@ export function BlocMeetingPage(props: MeetingPageProps) {
   );
 }
 
-function MeetingNotices({ meeting }: Pick<MeetingPageProps, "meeting">) {
+function MeetingNotices({ meeting, season }: Pick<MeetingPageProps, "meeting" | "season">) {
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
-  const { state, returned, confirmed, departure, ignored } = meeting;
+  const { confirmed, departure, ignored } = meeting;
+  const runnersUp = confirmed ? [] : listRunnersUp(meeting);
+  const excessVotes = confirmed ? undefined : findExcessVotes(meeting, season.flagsPerCluster);
 
   return (
     <>
-      {state === "draft" && returned && (
-        <Notice kind="warning" title={messages.returned(returned.name)}>
-          <p class="as-typed">{returned.reason}</p>
+      <ReturnedNotice meeting={meeting} />
+      {runnersUp.length > 0 && (
+        <Notice kind="warning" title={messages.vacated(runnersUp.map(({ name }) => name).join("; "))}>
+          <p>{messages.vacatedNext}</p>
         </Notice>
       )}
       {ignored && !confirmed && (
@@ -105,8 +109,19 @@ function MeetingNotices({ meeting }: Pick<MeetingPageProps, "meeting">) {
           <p class="as-typed">{departure.reason}</p>
         </Notice>
       )}
+      {excessVotes && <p>{messages.excessVotes(excessVotes)}</p>}
       <EarlyVoteNotice early={meeting.early} />
     </>
+  );
+}
+
+export function ReturnedNotice({ meeting }: { readonly meeting: BlocMeeting | undefined }) {
+  const messages = blocMeetingMessages[usePageContext().language];
+  if (meeting?.state !== "draft" || !meeting.returned) return null;
+  return (
+    <Notice kind="warning" title={messages.returned(meeting.returned.name)}>
+      <p class="as-typed">{meeting.returned.reason}</p>
+    </Notice>
   );
 }
 
@@ -174,7 +189,7 @@ function Actions(props: MeetingPageProps) {
 
   return (
     <>
-      {mayConfirm && (
+      {mayConfirm && listRunnersUp(props.meeting).length === 0 && (
         <ConfirmStep {...step("confirm")} submitLabel={messages.confirm}>
           <p>{messages.confirmLead}</p>
           <FormFields form={props.confirmForm ?? forms.confirm.blank()} />

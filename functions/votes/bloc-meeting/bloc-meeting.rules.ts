@@ -19,7 +19,7 @@ import {
   toConferenceTerms,
   votesFieldName,
 } from "./conference-form.rules.ts";
-import { findDeparture } from "./conference.rules.ts";
+import { findDeparture, listRunnersUp } from "./conference.rules.ts";
 import { listRepeatedRanks, type MeetingProposals } from "./repeated-ranks.rules.ts";
 
 type Entry = BlocMeeting["entries"][number];
@@ -211,6 +211,7 @@ export function isMeetingCurrent(
     canonicalJson({ terms, counted }) === canonicalJson({ terms: conference, counted: departure?.counted }) &&
     members === choices.members &&
     remaining.length > 0 &&
+    listRunnersUp({ conference, entries }).length === 0 &&
     listRepeatedRanks({ entries }, choices.proposals).length === 0 &&
     remaining.every(
       ({ nominationId, visit, rank, runnerUp }) =>

@@ -1,6 +1,7 @@
 /* A cluster's conference is held to the quorum, share, recusals and places of its ballot. */
 
 import { measureSupport } from "#schemas/rules/votes/support.rules.ts";
+import { sum } from "#schemas/values/sum.ts";
 import type { BlocMeeting, ConferenceTerms } from "#schemas/votes/bloc-meeting.ts";
 import { allocatePlaces, type Standing, toContender } from "../results/ranking.rules.ts";
 import { computePassRequirement, countVotes, requiredQuorum } from "../results/thresholds.rules.ts";
@@ -135,4 +136,23 @@ export function findConferenceProblems({
       .find((other) => other.support > support && other.agree >= other.needed);
     return passedOver ? [{ kind: "outvoted", count: passedOver.agree, entry }] : [];
   });
+}
+
+/**
+ * Lists the unranked nominees with enough votes for a place that a withdrawn winner has left. Nobody moves up by
+ * itself: they may be tied, and the signed minutes did not propose them.
+ */
+export function listRunnersUp({ conference, entries }: Pick<BlocMeeting, "conference" | "entries">): Entry[] {
+  if (!conference) return [];
+  const formerWinners = entries.filter(({ withdrawn, minutedRank }) => withdrawn && minutedRank !== undefined);
+  return entries
+    .filter(({ rank, withdrawn }) => rank === undefined && !withdrawn)
+    .filter((entry) => formerWinners.some(({ placeKind }) => !conference.placesByKind || placeKind === entry.placeKind))
+    .filter((entry) => (entry.agree ?? 0) >= countEntry(conference, entry).needed);
+}
+
+/** On a ballot a member agrees to no more nominees than there are flags. At a conference she may agree to all. */
+export function findExcessVotes({ entries, present }: Pick<BlocMeeting, "entries" | "present">, flags: number) {
+  const total = sum(entries.map(({ agree = 0 }) => agree));
+  return total > present * flags ? { total, present, flags } : undefined;
 }

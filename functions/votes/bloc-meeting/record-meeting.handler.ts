@@ -44,7 +44,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
 
-    const props = { season, bloc, ineligible: choices.ineligible, early: choices.early };
+    const props = { season, bloc, draft, ineligible: choices.ineligible, early: choices.early };
     const obstacle = findObstacle(choices, bloc, canBeConfirmed);
     if (obstacle)
       return htmlReply(pageContext, RecordMeetingPage, { ...props, obstacle }, request.method === "GET" ? 200 : 409);

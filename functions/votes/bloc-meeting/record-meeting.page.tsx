@@ -5,16 +5,20 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
+import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
-import { blocsPath, newBlocSessionPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
+import { blocsPath, newBlocSessionPath, newMeetingPath, waitingDossiersPath } from "../session/bloc-paths.rules.ts";
 import { EarlyVoteNotice } from "../session/early/early-vote.page.tsx";
 import type { IneligibleNomination } from "../session/open/eligibility.rules.ts";
 import { LeftOutList } from "../session/open/open-session.page.tsx";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
+import { ReturnedNotice } from "./bloc-meeting.page.tsx";
+import { waitingDossierMessages } from "./dossiers/waiting-dossiers.messages.ts";
 
 type Props = {
   readonly season: Season;
   readonly bloc: Cluster;
+  readonly draft: BlocMeeting | undefined;
   readonly ineligible: readonly IneligibleNomination[];
   readonly early: EarlyVote | undefined;
   readonly nominees?: readonly NomineeConcerns[];
@@ -22,7 +26,7 @@ type Props = {
   readonly obstacle?: MeetingObstacle;
 };
 
-export function RecordMeetingPage({ season, bloc, ineligible, early, nominees = [], form, obstacle }: Props) {
+export function RecordMeetingPage({ season, bloc, draft, ineligible, early, nominees = [], form, obstacle }: Props) {
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
   return (
@@ -37,6 +41,12 @@ export function RecordMeetingPage({ season, bloc, ineligible, early, nominees = 
       {obstacle && obstacle !== "empty" && obstacle !== "regulation" && (
         <p class="action">
           <a href={newBlocSessionPath(season, bloc)}>{messages.ballotInstead}</a>
+        </p>
+      )}
+      {form && <ReturnedNotice meeting={draft} />}
+      {obstacle !== "empty" && (
+        <p class="action">
+          <a href={waitingDossiersPath(season, bloc)}>{waitingDossierMessages[language].link}</a>
         </p>
       )}
       {form && <EarlyVoteNotice early={early} />}

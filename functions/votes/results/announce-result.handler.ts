@@ -34,6 +34,7 @@ const dependencies = [
   providers.nominations,
   providers.publicUrl,
   providers.registry,
+  providers.seating,
   providers.sessions,
 ];
 

@@ -6,9 +6,10 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { withCountedElectorate } from "../seats/seats.rules.ts";
 import { loadActingOpener, loadOverseerSeat } from "../session/find-session.ts";
-import { loadSeatedMembers } from "../session/seated-members.ts";
+import { loadSeatedDeputies, loadSeatedMembers } from "../session/seated-members.ts";
 import type { SessionMailRecipient } from "../session/session.mails.ts";
-import { buildVoterResultMail, buildOpenerResultMail, buildSessionCancelledMail } from "./results.mails.ts";
+import { buildDeputyCancelledMail, buildSessionCancelledMail } from "./cancellation.mails.ts";
+import { buildVoterResultMail, buildOpenerResultMail } from "./results.mails.ts";
 
 /** Emails the result to the opener, the voters and their deputies. */
 export async function notifyResult(
@@ -31,11 +32,11 @@ export async function notifyResult(
 }
 
 /**
- * Revokes a cancelled session's ballot links and notifies its voters, its opener and the desk. The task token is
+ * Revokes a cancelled session's ballot links and notifies its voters, their deputies, its opener and the desk. The task token is
  * removed last, so that the sweep retries until all emails are stored.
  */
 export async function notifyCancellation(
-  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "sessions">,
+  deps: Pick<Deps, "clock" | "links" | "mailer" | "publicUrl" | "registry" | "seating" | "sessions">,
   session: Session,
 ): Promise<void> {
   const { mailer, publicUrl } = deps;
@@ -47,8 +48,12 @@ export async function notifyCancellation(
     ...(await loadSeatedMembers(deps, session, voters)),
     ...[...(opener ? [opener] : []), ...(await loadOverseers(deps, session))].map(toRecipient),
   ];
+  const deputies = (await loadSeatedDeputies(deps, session)).filter(
+    (deputy) => !recipients.some(({ personId }) => personId === deputy.personId),
+  );
   await mailer.send(
     ...recipients.map((to) => buildSessionCancelledMail(session, to, publicUrl, to.personId === opener?.id)),
+    ...deputies.map((to) => buildDeputyCancelledMail(session, to)),
   );
   const { taskToken, ...withoutToken } = session;
   if (taskToken !== undefined) await deps.sessions.save(withoutToken);

@@ -3,7 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { loadSeatedMembers } from "../session/seated-members.ts";
+import { loadSeatedDeputies, loadSeatedMembers } from "../session/seated-members.ts";
 import { loadExcludedNominees, loadExclusions } from "../session/session-nominations.ts";
 import { updateSession } from "../session/update-session.ts";
 import { buildWithdrawalMail } from "./withdrawal.mails.ts";
@@ -54,9 +54,21 @@ export async function removeFromVote(
   }
 }
 
+const hasWithdrawalInOpenRound = ({ state, round, withdrawn = [] }: Session): boolean =>
+  state === "open" && withdrawn.at(-1)?.round === round;
+
 async function notifyMembers(deps: WithdrawalDeps, session: Session): Promise<void> {
-  const { state, round, withdrawn = [] } = session;
-  if (state !== "open" || withdrawn.at(-1)?.round !== round) return;
+  if (!hasWithdrawalInOpenRound(session)) return;
   const members = await loadSeatedMembers(deps, session);
   await deps.mailer.send(...members.map((member) => buildWithdrawalMail(session, member)));
+}
+
+/** Left to the sweep, so that a unit's pages need no access to the ballots' table. Idempotent. */
+export async function notifyDeputiesOfWithdrawals(
+  deps: WithdrawalDeps & Pick<Deps, "seating">,
+  session: Session,
+): Promise<void> {
+  if (!hasWithdrawalInOpenRound(session)) return;
+  const deputies = await loadSeatedDeputies(deps, session);
+  await deps.mailer.send(...deputies.map((deputy) => buildWithdrawalMail(session, deputy)));
 }

@@ -36,14 +36,6 @@ const messages = {
   checkButton: "Kiểm tra phiếu bằng mã biên nhận",
   linkValidity: (day: string) =>
     `Đường dẫn bỏ phiếu mới nhất mà ông/bà đã nhận nay mở trang kết quả đến hết ${day}, không cần đăng nhập.`,
-  cancelled: {
-    subject: (title: string) => `Đã hủy phiên bỏ phiếu: ${title}`,
-    intro: "Phiên bỏ phiếu này đã được hủy trước khi kiểm phiếu.",
-    reason: "Lý do",
-    secrecyNote:
-      "Không phiếu nào được mở, và khóa mở phiếu đã được xóa, nên không ai biết được ai đã chọn gì. Các đề nghị trở lại danh sách chờ, để bỏ phiếu trong một phiên sau.",
-    see: "Xem phiên",
-  },
 };
 
 const formatSubject = (session: Session): string =>
@@ -66,7 +58,7 @@ const needsNewSession = (session: Session): boolean =>
  * Whether the recipient is asked to open the next session. In a national cluster that is always the leader, because the
  * desk may open its vote only while the leader is late. Elsewhere it is an opener who may still manage the session.
  */
-function isOrganiser(session: Session, { personId }: SessionMailRecipient, isActingOpener: boolean): boolean {
+export function isOrganiser(session: Session, { personId }: SessionMailRecipient, isActingOpener: boolean): boolean {
   const { leader, allianceId } = session;
   if (!leader || allianceId !== undefined) return isActingOpener;
   const { electorate } = withCurrentHolders(session);
@@ -74,7 +66,12 @@ function isOrganiser(session: Session, { personId }: SessionMailRecipient, isAct
 }
 
 /** An email has one link, so the organiser's leads to the new session in place of the `usual` one. */
-function newSessionBlocks(session: Session, isAsked: boolean, publicUrl: string, usual: MailBlock[]): MailBlock[] {
+export function newSessionBlocks(
+  session: Session,
+  isAsked: boolean,
+  publicUrl: string,
+  usual: MailBlock[],
+): MailBlock[] {
   const isNeeded = session.state === "cancelled" || needsNewSession(session);
   if (!isNeeded) return usual;
   if (!isAsked) return [paragraph(messages.mayBeInvited), ...usual];
@@ -234,30 +231,4 @@ function quoteResults(session: Session): string[] {
     `${outcome}:`,
     ...results.map((result) => `– ${result.name}. ${describeResult(result, session.results.length, "vi")}`),
   ]);
-}
-
-/** Builds the email that notifies a voter or the desk of a cancelled session. */
-export function buildSessionCancelledMail(
-  session: Session,
-  to: SessionMailRecipient,
-  publicUrl: string,
-  isActingOpener: boolean,
-): Mail {
-  const isAsked = isOrganiser(session, to, isActingOpener);
-  const { subject, intro, reason, secrecyNote, see } = messages.cancelled;
-  return buildSessionMail(
-    session,
-    "session-cancelled",
-    `session-cancelled-${session.id}-${to.personId}`,
-    to,
-    subject(session.title),
-    [
-      paragraph(intro),
-      sessionFactsBlock(session, [{ label: reason, value: session.cancelled?.reason ?? "" }]),
-      paragraph(secrecyNote),
-      ...newSessionBlocks(session, isAsked, publicUrl, [
-        { kind: "button", label: see, url: `${publicUrl}${routes.session(session.id)}` },
-      ]),
-    ],
-  );
 }

@@ -9,5 +9,8 @@ export const newBlocSessionPath = (season: Identified, bloc: Identified): string
 export const newMeetingPath = (season: Identified, bloc: Identified): string =>
   `${routes.newMeeting()}?season=${season.id}&cluster=${bloc.id}`;
 
+export const waitingDossiersPath = (season: Identified, bloc: Identified): string =>
+  `${routes.meetingDossiers()}?season=${season.id}&cluster=${bloc.id}`;
+
 export const blocsPath = ({ allianceId, year }: Pick<Cluster, "allianceId" | "year">): string =>
   `${routes.blocs()}?alliance=${allianceId ?? ""}&year=${year}`;

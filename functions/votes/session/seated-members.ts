@@ -4,7 +4,9 @@ import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
+import { loadMandates, loadRoundElectorate } from "../seats/seats.ts";
 import { listNoticeRecipients, type NoticeRecipients } from "./notice-recipients.rules.ts";
+import { deputyRecipient, type SessionMailRecipient } from "./session.mails.ts";
 
 /**
  * Keeps the voters whose ballot links work, or will at the opening; by default, of those who hold the current round's
@@ -32,4 +34,16 @@ export async function loadSeatedNoticeRecipients(
     loadSeatedMembers(deps, session, listed.successors),
   ]);
   return { members, successors };
+}
+
+/** Lists the current round's deputies. A deputy's link ends with her member's seat. */
+export async function loadSeatedDeputies(
+  deps: Pick<Deps, "clock" | "registry" | "seating">,
+  stored: Session,
+): Promise<SessionMailRecipient[]> {
+  const session = await loadRoundElectorate(deps, stored, stored.round);
+  const mandates = await loadMandates(deps, session, session.round);
+  const represented = session.electorate.filter(({ personId }) => mandates.some((one) => one.memberId === personId));
+  const seated = await loadSeatedMembers(deps, session, represented);
+  return mandates.filter(({ memberId }) => seated.some((one) => one.personId === memberId)).map(deputyRecipient);
 }

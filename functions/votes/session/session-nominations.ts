@@ -10,6 +10,7 @@ import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { competesIn, hasGroupVotes, sharesYearPlaces } from "#schemas/rules/registry/cluster.rules.ts";
 import { roundCandidates, isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { findReturnedMeetingId } from "#schemas/values/wait.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Candidate, Session, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
@@ -36,6 +37,12 @@ export type WaitingListWithHistory = WaitingList &
     /** The same for all seasons that share a cluster's places with this one. */
     readonly ofYear: PlaceHolders;
   };
+
+export type QueuePeek = {
+  readonly isWaiting: boolean;
+  readonly meetingId?: string | undefined;
+  readonly returnedMeetingId?: string | undefined;
+};
 
 type ListingDeps = Pick<Deps, "nominations" | "sessions">;
 
@@ -113,7 +120,7 @@ export async function peekAtQueue(
   { nominations }: Pick<Deps, "nominations">,
   season: Season,
   body: SessionBody,
-): Promise<{ readonly isWaiting: boolean; readonly meetingId?: string | undefined }> {
+): Promise<QueuePeek> {
   const { id } = season;
   if (body.kind === "cluster" && !hasGroupVotes(season)) return { isWaiting: false };
   if (body.kind === "council") {
@@ -126,7 +133,8 @@ export async function peekAtQueue(
   const stage = voteStageForBody(body);
   const queued = await nominations.listByStage(id, stage, { clusterId: body.cluster.id, limit: 1 });
   const [first] = queued.items;
-  if (first) return { isWaiting: true, meetingId: first.blocMeeting?.id };
+  if (first)
+    return { isWaiting: true, meetingId: first.blocMeeting?.id, returnedMeetingId: findReturnedMeetingId(first.wait) };
 
   // Dossiers that have no cluster yet share one queue, so this cluster's can be anywhere in it.
   const limit = maxNomineesPerSession.cluster;

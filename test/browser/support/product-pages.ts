@@ -169,6 +169,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
     { name: "ballot-announced", path: links.announced },
     { name: "ballot-requests", path: links.requests },
     { name: "sessions", path: "/sessions", as: desk },
+    { name: "waiting-dossiers", path: "/meetings/dossiers?season=co-thi-dua-2022&cluster=tay-nguyen", as: opener },
     {
       name: "session-new",
       path: "/sessions/new?season=co-thi-dua-2022&body=cluster",

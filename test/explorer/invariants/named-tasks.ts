@@ -22,7 +22,7 @@ type ReadTasks = (person: Person | undefined) => Promise<readonly Task[]>;
 const kindsByStage: Record<StageName, readonly string[]> = {
   "province-review": ["review"],
   appraisal: ["review"],
-  "cluster-vote": ["clusterSession", "sessionForLeader", "blocSession", "blocMeeting", "bloc"],
+  "cluster-vote": ["clusterSession", "sessionForLeader", "blocSession", "blocMeeting", "returnedMeeting", "bloc"],
   "council-vote": ["councilSession"],
   dispatch: ["dispatch"],
   decision: ["decision", "sign", "fileCopy", "confirmCopy"],

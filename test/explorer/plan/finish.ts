@@ -128,7 +128,8 @@ async function* doTasks(
       }
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
       // A bloc or cluster without enough voters can only meet.
-      const mayMeet = kind === "blocSession" || (kind === "clusterSession" && idleRounds > 2);
+      const mayMeet =
+        ["blocSession", "returnedMeeting"].includes(kind) || (kind === "clusterSession" && idleRounds > 2);
       const goal = mayMeet && round % 2 === 1 ? "/meetings/new" : goals[kind];
       yield { ...task, ...(goal !== undefined && { goal }), ...(kind === "hold" && { toward: listHoldPaths(world) }) };
     }

@@ -5,6 +5,8 @@ import { verifyMeeting } from "#functions/audit/verify/verify-meeting.ts";
 import { createVoteObstacleMarker } from "#functions/jobs/mark-vote-obstacles.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
+import { DossierSummary } from "#functions/nominations/dossier/view/dossier-reading.page.tsx";
+import { listStageResults } from "#functions/nominations/dossier/view/stage-results.rules.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { saveCluster } from "#functions/registry/clusters/save-cluster.ts";
 import { regulationLogFacts } from "#functions/registry/vote-regulations/regulation.rules.ts";
@@ -12,13 +14,16 @@ import { buildExportedHistory } from "#functions/reports/export/history.rules.ts
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.handler.ts";
 import { blocMeetingMessages } from "#functions/votes/bloc-meeting/bloc-meeting.messages.ts";
+import { findExcessVotes } from "#functions/votes/bloc-meeting/conference.rules.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.handler.ts";
 import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.handler.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { clusterVoteDue } from "#schemas/rules/intake.rules.ts";
 import { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -26,6 +31,7 @@ import { anId } from "#test/support/a-session.ts";
 import { freezeAsDesk, unfreezeAsDesk } from "#test/support/freezing.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { vacateSeats, withoutWrites } from "#test/support/refusals.ts";
+import { renderPage } from "#test/support/render-component.tsx";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { agreeTo, voteFixture } from "./vote-fixture.ts";
 
@@ -147,6 +153,54 @@ it("leads to a sent record instead of asking for a ballot, and to its minutes af
   expect((await openDossier()).links).toContainEqual(link);
 });
 
+describe("a winner who withdraws before the confirmation", () => {
+  async function withdrawWinner(results: readonly string[]) {
+    await record(results, { departure: "Chỉ đề nghị một đơn vị" });
+    await send();
+    await withdrawDossier(deps, anId("n", 1), signedInAs("hoa").seats[0]!);
+  }
+
+  it("has the record corrected if another nominee has enough votes", async () => {
+    await withdrawWinner(["1:4", "none:3"]);
+    expect((await open("desk")).buttons).toEqual(["Trả lại để sửa"]);
+    expect((await withoutWrites(deps, () => act("desk", "confirm"))).status).toBe(409);
+
+    const seen = String((await deps.sessions.findMeeting(id))?.version);
+    await open("desk", new URLSearchParams({ act: "return", seen, reason: "Còn một suất" }));
+    expect((await act(leader, "send")).status).toBe(422);
+    expect((await record(["none:0", "none:3"])).status).toBe(422);
+
+    await record(["none:0", "1:3"]);
+    await act(leader, "send");
+    await act("desk", "confirm");
+    expect((await deps.nominations.find(anId("n", 2)))?.clusterVotes).toMatchObject({ agree: 3 });
+  });
+
+  it("does not hold up the record if nobody else has enough votes", async () => {
+    await withdrawWinner(["1:4", "none:2"]);
+    expect((await act("desk", "confirm")).status).toBe(303);
+  });
+});
+
+it.each([
+  [5, 1, false],
+  [6, 1, true],
+  [6, 2, false],
+])("notes %i votes of five alliances for %i flags: %s", (total, flags, isNoted) => {
+  const entries = [{ agree: 3 }, { agree: total - 3 }] as never;
+  expect(findExcessVotes({ entries, present: 5 }, flags) !== undefined).toBe(isNoted);
+});
+
+it("shows a conference's votes in the dossier's summary", async () => {
+  await record(["1:4", "none:2"]);
+  await send();
+  await act("desk", "confirm");
+  const nomination = (await deps.nominations.find(anId("n", 1)))!;
+  const results = listStageResults(await deps.nominations.listEvents(nomination.id));
+  const props = { award: nomination.award, nomination, results, concerns: [], history: [] };
+  expect(renderPage(DossierSummary, props as never, { language: "vi", path: "/" })).toContain("4/4 phiếu đồng ý");
+});
+
 describe("the history of a record that was sent, and sent back", () => {
   const nominationId = anId("n", 1);
   const titles = ["Gửi kết quả cuộc họp để xác nhận", "Kết quả cuộc họp được chuyển lại để sửa"];
@@ -162,6 +216,17 @@ describe("the history of a record that was sent, and sent back", () => {
     const { html } = parsePage(await showDossier(deps, request("desk", undefined, nominationId)));
     for (const title of titles) expect(html).toContain(title);
     expect(html).not.toContain("Chuyển nơi khác thẩm định");
+  });
+
+  it("is a task of its own, which the sessions link to, and whose form shows the reason", async () => {
+    expect(await tasksOf(leader)).toEqual(["returnedMeeting"]);
+    expect(parsePage(await listSessions(deps, request(leader))).html).toContain(`/meetings/${id}`);
+    expect(parsePage(await recordMeeting(deps, request(leader))).text).toContain("Sai ngày họp");
+  });
+
+  it("gives the leader her time after intake again", async () => {
+    const { due, since } = (await deps.nominations.find(nominationId))!;
+    expect(due).toBe(clusterVoteDue((await deps.registry.findSeason("nam-2022"))!, since));
   });
 
   it("says so in the export, also after a hold", async () => {

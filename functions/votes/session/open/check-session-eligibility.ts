@@ -121,7 +121,7 @@ async function loadBodyRecords(
 }
 
 /** Converts nominations to session candidates. One without a submitted dossier is left out. */
-async function buildCandidates(
+export async function buildCandidates(
   deps: Pick<Deps, "clock" | "nominations" | "registry">,
   body: SessionBody,
   nominations: readonly ListedNomination[],

@@ -14,7 +14,7 @@ import { endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { findUndecidedSince } from "#schemas/values/wait.ts";
+import { findReturnedMeetingId, findUndecidedSince } from "#schemas/values/wait.ts";
 import { type WaitReason, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { mayConfirmMeeting } from "../../bloc-meeting/confirmer.rules.ts";
@@ -30,6 +30,7 @@ type OpeningKind =
   | "clusterSession"
   | "councilSession"
   | "noPlace"
+  | "returnedMeeting"
   | "sessionForLeader"
   | "takeOver";
 
@@ -108,7 +109,8 @@ function blocVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
   }
 
   const openingPage = linkTo(newBlocSessionPath(season, bloc), bloc.name);
-  return awaitIntake({ ...opening, kind: "blocSession", ...openingPage }, season, now);
+  const task = { ...opening, kind: "blocSession", ...openingPage } as const;
+  return returnedMeetingTask(task, waiting) ?? awaitIntake(task, season, now);
 }
 
 function councilVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
@@ -165,7 +167,16 @@ function clusterVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
     // Once the task is passed on, only the desk is reminded. The leader can still open the vote.
     digest: wait?.passedOn ? "never" : "always",
   };
-  return awaitIntake(task, season, now);
+  return returnedMeetingTask(task, waiting) ?? awaitIntake(task, season, now);
+}
+
+/** The meeting has been held, so its record does not wait for intake. The return was emailed at once. */
+function returnedMeetingTask(opening: OpeningTask, { nomination, vote }: WaitingDossier): OpeningTask | undefined {
+  const id = findReturnedMeetingId(nomination.wait);
+  if (id === undefined || !vote.cluster || opening.blockedBy) return undefined;
+  const record = linkTo(routes.meeting(id), vote.cluster.name);
+  // A silent leader's work still passes on, as the opening of a vote.
+  return { ...opening, kind: "returnedMeeting", ...record, takesOver: undefined, digest: "reminders-only" };
 }
 
 /** During intake the task is optional and sends no email. Afterwards it counts as asked at the end of intake. */

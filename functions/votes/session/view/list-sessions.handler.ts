@@ -12,7 +12,7 @@ import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { selectCurrentLinks } from "../current-links.rules.ts";
-import { mayManageSession, listOpenableBodies } from "../session-body.rules.ts";
+import { belongsToCluster, mayManageSession, listOpenableBodies } from "../session-body.rules.ts";
 import { peekAtQueue } from "../session-nominations.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
@@ -46,7 +46,13 @@ export async function listSessions(
   ]);
 
   const seasons = await Promise.all(
-    items.map((item) => attachOpenableBodies(deps, item, viewer, pageContext.language)),
+    items.map(async (item) => {
+      const [listed, readable] = await Promise.all([
+        attachOpenableBodies(deps, item, viewer, pageContext.language),
+        awaitingSeasonIds.includes(item.season.id) ? loadReadableClusters(deps, item, viewer) : [],
+      ]);
+      return { ...listed, readable };
+    }),
   );
   const sessions = items.flatMap((item) => item.sessions);
   const boxes = await Promise.all(sessions.map(({ id, round }) => deps.ballotBoxes.find(id, round)));
@@ -89,6 +95,17 @@ async function attachOpenableBodies(
     })),
   );
   return { season, sessions, openable };
+}
+
+/** Lists the viewer's clusters for which dossiers wait. A bloc's are linked from the page of the blocs. */
+async function loadReadableClusters(
+  deps: DepsFrom<typeof dependencies>,
+  { season, clusters }: VisibleSeason,
+  viewer: SignedInRequest["viewer"],
+): Promise<Cluster[]> {
+  const own = clusters.filter((one) => one.allianceId === season.allianceId && belongsToCluster(viewer, one));
+  const queues = await Promise.all(own.map((cluster) => peekAtQueue(deps, season, { kind: "cluster", cluster })));
+  return own.filter((_, index) => queues[index]?.isWaiting);
 }
 
 /** Selects the open votes for whose current round the viewer has a ballot link as a member, not as a deputy. */

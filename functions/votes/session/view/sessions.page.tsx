@@ -19,8 +19,11 @@ import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/da
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { blocMeetingMessages } from "../../bloc-meeting/bloc-meeting.messages.ts";
+import { waitingDossierMessages } from "../../bloc-meeting/dossiers/waiting-dossiers.messages.ts";
 import { type ListedSilentVote, SilentVoteNotices } from "../../turnout/silence.page.tsx";
+import { waitingDossiersPath } from "../bloc-paths.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
+import type { QueuePeek } from "../session-nominations.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { ownBallotMessages } from "./own-ballot.messages.ts";
 
@@ -28,12 +31,9 @@ import { ownBallotMessages } from "./own-ballot.messages.ts";
 export type SeasonSessions = {
   readonly season: Season;
   readonly sessions: readonly SessionSummary[];
-  readonly openable: readonly {
-    readonly kind: "council" | "cluster";
-    readonly name: string;
-    readonly isWaiting: boolean;
-    readonly meetingId?: string | undefined;
-  }[];
+  readonly openable: readonly (QueuePeek & { readonly kind: "council" | "cluster"; readonly name: string })[];
+  /** The viewer's own clusters for which dossiers wait. */
+  readonly readable?: readonly Cluster[];
 };
 
 type Props = {
@@ -78,6 +78,16 @@ export function SessionsPage(props: Props) {
       />
       <SilentVoteNotices votes={silentVotes} />
       <OwnBallots {...props} />
+      {props.seasons.flatMap(({ season, readable = [] }) =>
+        readable.map((cluster) => (
+          <p class="action">
+            <a href={waitingDossiersPath(season, cluster)}>
+              {waitingDossierMessages[language].link}: {season.name}
+              {readable.length > 1 && `, ${cluster.name}`}
+            </a>
+          </p>
+        )),
+      )}
       <SessionTable {...props} />
       {earlierUrl !== undefined && (
         <p class="action">
@@ -162,9 +172,10 @@ const listOpenable = (seasons: Props["seasons"]) =>
   seasons.flatMap(({ season, sessions, openable }) =>
     openable
       .filter((body) => body.isWaiting)
-      .map(({ kind, name, meetingId }) => ({
+      .map(({ kind, name, meetingId, returnedMeetingId }) => ({
         season,
         meetingId,
+        returnedMeetingId,
         name,
         href: `${routes.newSession()}?season=${season.id}&body=${kind}`,
         isVoting: sessions.some((session) => session.body === kind && isSessionUnfinished(session)),
@@ -178,13 +189,19 @@ function listOpeningActions({ seasons, ownVotes = [] }: Props): ActionLinks {
   const openable = listOpenable(seasons).toSorted((a, b) => Number(a.isVoting) - Number(b.isVoting));
   const hasSeveralBodies = new Set(openable.map(({ name }) => name)).size > 1;
 
-  return openable.map(({ season, href, name, meetingId, isVoting }) => {
+  return openable.map(({ season, href, name, meetingId, returnedMeetingId, isVoting }) => {
     const subject = hasSeveralBodies ? `${season.name}, ${name}` : season.name;
     if (isVoting) return { href, text: messages.openAnother(subject) };
+
+    const { title, states, toCorrect } = blocMeetingMessages[language];
+    if (returnedMeetingId !== undefined)
+      return {
+        href: routes.meeting(returnedMeetingId),
+        text: `${title}: ${subject} (${toCorrect})`,
+        isPrimary: ownVotes.length === 0,
+      };
     if (meetingId === undefined)
       return { href, text: `${messages.open}: ${subject}`, isPrimary: ownVotes.length === 0 };
-
-    const { title, states } = blocMeetingMessages[language];
     return { href: routes.meeting(meetingId), text: `${title}: ${subject} (${states.waiting})` };
   });
 }

@@ -65,7 +65,9 @@ const uploadMinutes = async () =>
   (await loadUploadDestination(deps, { nominationId: id, slot: "minutes" }))?.addFile(anAcceptedFile(id, "minutes"));
 
 const blocTasks = async (who: string) =>
-  (await loadTasks(deps, deps.viewer(who))).rows.map(({ kind }) => kind).filter((kind) => kind.startsWith("bloc"));
+  (await loadTasks(deps, deps.viewer(who))).rows
+    .map(({ kind }) => kind)
+    .filter((kind) => kind.startsWith("bloc") || kind === "returnedMeeting");
 
 it.each([
   [["1", "2", "none"], "chỉ còn có thể được đề nghị Bằng khen"],
@@ -180,7 +182,7 @@ it("sends a wrong record back with its input and minutes, and confirms only what
     to: { personId: "can-bo-1" },
     text: expect.stringContaining("xếp thứ nhất"),
   });
-  expect([await blocTasks("can-bo-1"), await blocTasks("lan")]).toEqual([["blocSession"], []]);
+  expect([await blocTasks("can-bo-1"), await blocTasks("lan")]).toEqual([["returnedMeeting"], []]);
   await record("can-bo-1", ["2", "1", "3"]);
   expect((await act("can-bo-1", "send")).status).toBe(303);
   expect((await open("lan", { act: "confirm", checked: "yes", seen })).status).toBe(409);

@@ -1,9 +1,6 @@
 import { expect, it } from "vitest";
-import {
-  buildOpenerResultMail,
-  buildSessionCancelledMail,
-  buildVoterResultMail,
-} from "#functions/votes/results/results.mails.ts";
+import { buildSessionCancelledMail } from "#functions/votes/results/cancellation.mails.ts";
+import { buildOpenerResultMail, buildVoterResultMail } from "#functions/votes/results/results.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { aCandidate, aSession } from "#test/support/a-session.ts";
 

@@ -1,0 +1,43 @@
+import * as providers from "#functions/adapters/providers.ts";
+import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { audiences } from "#functions/platform/pure/audiences.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { compareUnitNames } from "#schemas/values/name-order.ts";
+import { buildCandidates } from "../../session/open/check-session-eligibility.ts";
+import { loadWaitingList, maxNomineesPerSession } from "../../session/session-nominations.ts";
+import { WaitingDossiersPage } from "./waiting-dossiers.page.tsx";
+import { awaitsVoteOf, loadOwnBloc, mayReadDossiers } from "./waiting-dossiers.ts";
+
+const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
+
+/** Lists the nominees that await a cluster's or bloc's vote for its members, who get no ballot link for a meeting. */
+export async function listWaitingDossiers(
+  deps: DepsFrom<typeof dependencies>,
+  { pageContext, query, viewer }: SignedInRequest,
+): Promise<Reply> {
+  const own = await loadOwnBloc(deps, viewer, query.get("season") ?? "", query.get("cluster") ?? "");
+  const body = { kind: "cluster", cluster: own.bloc } as const;
+  const [{ nominations, elsewhere }, mayRead] = await Promise.all([
+    loadWaitingList(deps, own.season, body),
+    mayReadDossiers(deps, viewer, own),
+  ]);
+
+  const listed = [...nominations, ...elsewhere.map(({ nomination }) => nomination)];
+  const stored = await deps.nominations.findMany(listed.map(({ id }) => id));
+  const waiting = stored.filter((one) => awaitsVoteOf(own, one));
+  const candidates = await buildCandidates(deps, body, waiting, []);
+
+  return htmlReply(pageContext, WaitingDossiersPage, {
+    ...own,
+    candidates: candidates.toSorted((a, b) => compareUnitNames(a.name, b.name)),
+    mayRead,
+    isCut: nominations.length >= maxNomineesPerSession.cluster,
+  });
+}
+
+export const handler = page({
+  name: "list-waiting-dossiers",
+  for: audiences.clusterMembers,
+  run: inject(dependencies, listWaitingDossiers),
+});

@@ -1,0 +1,62 @@
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { getAward } from "#schemas/catalogue/awards.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { competesForPlace, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
+import { competesIn } from "#schemas/rules/registry/cluster.rules.ts";
+import { belongsToCluster, findBlocReviewerSeat } from "../../session/session-body.rules.ts";
+import { type BlocInSeason, loadBlocInSeason } from "../meeting-context.ts";
+
+/** Loads a cluster or bloc in a season for one of its members. Throws `NotFound` for anybody else. */
+export async function loadOwnBloc(
+  deps: Pick<Deps, "registry">,
+  viewer: Viewer,
+  seasonId: string,
+  clusterId: string,
+): Promise<BlocInSeason> {
+  const { season, bloc } = await loadBlocInSeason(deps, seasonId, clusterId);
+  if (!belongsToCluster(viewer, bloc) || season.allianceId !== bloc.allianceId)
+    throw new NotFound("The viewer is no member of the requested cluster or bloc in that season");
+  return { season, bloc };
+}
+
+/** Pass the stored nomination, because the index of the queue lags. */
+export const awaitsVoteOf = ({ season, bloc }: BlocInSeason, nomination: Nomination): boolean =>
+  nomination.seasonId === season.id &&
+  nomination.state === "in-stage" &&
+  nomination.route[nomination.current]?.name === "cluster-vote" &&
+  competesIn(bloc, nomination);
+
+/**
+ * A bloc's officers are the rivals themselves, so none reads the others' dossiers while her unit can still write its
+ * own. In a cluster, another province scores a dossier anyway.
+ */
+export async function mayReadDossiers(
+  deps: Pick<Deps, "clock" | "nominations">,
+  viewer: Viewer,
+  blocInSeason: BlocInSeason,
+): Promise<boolean> {
+  const { bloc } = blocInSeason;
+  if (bloc.allianceId === undefined || findBlocReviewerSeat(viewer, bloc)) return true;
+
+  const unitIds = bloc.members.filter((id) => findViewerSeat(viewer, ["officer"], id));
+  const mayEnter = await Promise.all(unitIds.map((id) => mayStillEnter(deps, id, blocInSeason)));
+  return !mayEnter.includes(true);
+}
+
+/** A dossier that has not reached the vote can be returned and rewritten, even after the season's last day. */
+async function mayStillEnter(
+  { clock, nominations }: Pick<Deps, "clock" | "nominations">,
+  unitId: string,
+  blocInSeason: BlocInSeason,
+): Promise<boolean> {
+  const { season } = blocInSeason;
+  const listed = await nominations.listCreatedSince(unitId, `${season.year - 1}-01-01`);
+  const entered = listed.filter(({ seasonId, award }) => seasonId === season.id && getAward(award).perCluster);
+  const own = await nominations.findMany(entered.map(({ id }) => id));
+
+  if (own.some((one) => awaitsVoteOf(blocInSeason, one))) return false;
+  return isIntakeOpen(season, clock.now()) || own.some(competesForPlace);
+}
