@@ -24,8 +24,11 @@ it.each([
 ])("suggests $date when a paper numbered $number is drawn again at $query", async ({ query, number, date }) => {
   const { id: listed } = await deps.saveAtDispatch({ id: anId("n", 1) });
   const heading = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", addressee: "Tỉnh" };
-  expect((await deps.request("lan", query, { fields: { ...heading, listed, lines: "HTX Pô Kô" } })).status).toBe(303);
+  const { location } = parsePage(
+    await deps.request("lan", query, { fields: { ...heading, listed, lines: "HTX Pô Kô" } }),
+  );
 
   deps.setNow("2022-10-12T03:00:00.000Z");
-  expect(parsePage(await deps.request("lan", query)).hidden("date")).toBe(date);
+  const again = parsePage(await deps.request("lan", `${query}&draft=${location?.split("/").at(-1)}`));
+  expect(again.hidden("date")).toBe(date);
 });
