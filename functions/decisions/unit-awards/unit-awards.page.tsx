@@ -128,12 +128,12 @@ function AwardCell({ unit, award }: Props & AwardProps) {
   return (
     <div>
       {awardTitle(award.award, language)}
+      {revokedBy !== undefined && <span class="facts">{messages.revoked(revokedBy)}</span>}
       {awardedAs !== unit.name && <span class="facts">{messages.calledThen(awardedAs)}</span>}
       {describeAmendedLine(amendedLine, language).map((sentence) => (
         <span class="facts">{sentence}</span>
       ))}
       {award.isSample && !mock && <span class="facts">{messages.sample}</span>}
-      {revokedBy !== undefined && <span class="facts">{messages.revoked(revokedBy)}</span>}
     </div>
   );
 }

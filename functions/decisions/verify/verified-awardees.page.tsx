@@ -21,7 +21,9 @@ export function VerifiedAwardees({ facts, honoured, units, changes = [] }: Props
   const { language } = usePageContext();
   const messages = verifyMessages[language];
   const standing = honoured.filter((_, index) => facts.awardees[index]?.revokedBy === undefined);
-  const describeCount = facts.amends ? messages.concerned : messages.awardees;
+  const count = facts.amends
+    ? messages.concerned(formatAwardeeCount(honoured, language))
+    : messages.awardees(formatAwardeeCount(standing, language));
   const rows = facts.awardees.map((line, index): Row => ({
     number: index + 1,
     line,
@@ -32,7 +34,7 @@ export function VerifiedAwardees({ facts, honoured, units, changes = [] }: Props
   return (
     <>
       <p class="facts" id="awardee-count">
-        {standing.length === 0 ? messages.noneStands : describeCount(formatAwardeeCount(standing, language))}
+        {standing.length === 0 ? messages.noneStands : count}
       </p>
       {[...facts.amendedBy, ...facts.followedBy].some(({ act }) => act !== "revoke") && (
         <p class="facts">{messages.asNow}</p>

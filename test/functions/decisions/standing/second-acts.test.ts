@@ -58,6 +58,7 @@ describe("an amendment that others followed", () => {
     expect(check.querySelector(".band")?.text).toContain("một số khen thưởng bị thu hồi");
     expect(check.querySelector(".band a")?.getAttribute("href")).toBe("/verify/3/2022");
     expect(check.querySelectorAll("s").map(({ text }) => text)).toEqual(["Lê Văn An"]);
+    expect(check.querySelector("#awardee-count")?.text).toBe("Đối tượng: 01 tập thể và 01 cá nhân");
     expect(check.querySelector(".miniature")).toBeNull();
     expect(await loadFacts(correction)).toMatchObject({
       standing: "in-force",
