@@ -48,6 +48,9 @@ const UploadBatch = z.object({
   sentAt: Instant.optional(),
 });
 
+/** Degrees clockwise by which a photo is displayed. */
+const Turn = z.literal([90, 180, 270]);
+
 const commonFileFields = {
   id: Id,
   /** Holds the id of any owner of files, not only a nomination. Hashes cover the field's name, so it must stay. */
@@ -85,8 +88,8 @@ export const DossierFile = z.discriminatedUnion("state", [
     /** A page of an unfinished replacement. It is not in the dossier, where the old pages still are. */
     held: z.literal(true).optional(),
     thumbnail: Thumbnail.optional(),
-    /** Degrees clockwise by which a photo is displayed. The dossier's hash does not cover it. */
-    turned: z.literal([90, 180, 270]).optional(),
+    /** The dossier's hash does not cover it. */
+    turned: Turn.optional(),
     /**
      * Set on a document generated from the nomination's text. It is removed from the dossier when that text changes.
      */
@@ -133,6 +136,8 @@ export const DossierVersion = z.object({
   fileIds: z.array(Id),
   /** Set when the hash also covers the order of `fileIds`; absent in formats 1 and 2. */
   ordered: z.literal(true).optional(),
+  /** How its photos were turned, by file id; absent before format 20. The record's hash covers it, but `hash` does not. */
+  turns: z.record(Id, Turn).optional(),
   submittedAt: Instant,
 });
 export type DossierVersion = z.infer<typeof DossierVersion>;

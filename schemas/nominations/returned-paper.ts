@@ -10,6 +10,8 @@ export const ReturnedPaper = z.object({
   slot: ReusableSlot,
   /** Of its files, sorted. */
   digests: z.array(Digest),
+  /** `{digest} {degrees}` of each turned photo, sorted; absent before format 20. */
+  turns: z.array(z.string()).optional(),
   nominationId: Id,
   visit: NonNegativeInt,
 });

@@ -1,7 +1,7 @@
 import { parsePart } from "#functions/nominations/achievement-report/part-form.rules.ts";
 import { listTextErrors, loadPartSpec, savePart } from "#functions/nominations/achievement-report/save-part.ts";
 import { editFile } from "#functions/nominations/documents/edit-file.ts";
-import { signUploadForms, takesFiles } from "#functions/nominations/documents/show-upload-page.ts";
+import { signUploadForms, takesFiles } from "#functions/nominations/documents/prepare-uploads.ts";
 import { buildChecklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { offersAward } from "#functions/nominations/eligibility/offered-awards.ts";

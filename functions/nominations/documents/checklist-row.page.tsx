@@ -66,6 +66,7 @@ export function ChecklistRow({ id, title, state, summary, isOpen = false, isBrie
 const markIcons: Readonly<Partial<Record<RowState, IconName>>> = {
   done: "check",
   unjudged: "dot",
+  listed: "dot",
   covered: "check",
   asked: "half",
   checking: "half",

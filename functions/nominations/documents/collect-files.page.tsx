@@ -1,7 +1,6 @@
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { UploadExpiryNote } from "#functions/platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
-import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
@@ -9,14 +8,17 @@ import type { Language } from "#schemas/primitives.ts";
 import { countMissingDocuments, type SlotEntry } from "../dossier/checklist.rules.ts";
 import { ChecklistCard, SlotRow } from "./checklist-row.page.tsx";
 import { filesMessages } from "./files.messages.ts";
-import type { UploadStatus } from "./files.rules.ts";
+import type { Removal, UploadStatus } from "./files.rules.ts";
 import { PendingUploads } from "./pending/pending-uploads.page.tsx";
 import { getSlotRowState } from "./rows.rules.ts";
-import { SlotFiles } from "./slot-files.page.tsx";
+import { RemovalNotice, SlotFiles } from "./slot-files.page.tsx";
 import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
+import { reuseMessages } from "./reuse/reuse.messages.ts";
+import { ReuseForm, ReuseRefusedNotice } from "./reuse/reuse.page.tsx";
+import type { ReuseOffer } from "./reuse/reuse.rules.ts";
 
 /** The headings and links of a people list's upload page. */
-export type UploadPageInfo = {
+type UploadPageInfo = {
   readonly over: string;
   readonly lead: string;
   readonly uploadUrl: string;
@@ -30,19 +32,22 @@ type Props = {
   readonly uploadStatus: UploadStatus;
   readonly received: readonly DossierFile[];
   readonly openSlot: Slot | undefined;
-  readonly removed: boolean;
+  readonly removal: Removal | undefined;
+  readonly reuseOffers: readonly ReuseOffer[];
+  readonly isReuseRefused: boolean;
 };
 
 /** Renders a people list's upload page: each document slot with its files, and what is missing or was refused. */
 export function CollectFilesPage(props: Props) {
   const { language } = usePageContext();
-  const { pageInfo, uploadStatus, removed } = props;
+  const { pageInfo, uploadStatus, removal } = props;
   const messages = filesMessages[language];
   const isComplete = countMissingDocuments(props.slots) === 0 && countDocumentsToFix(props.slots) === 0;
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
       <PendingUploads status={uploadStatus} />
-      {removed && <Notice kind="done" title={messages.removed} takesFocus />}
+      <RemovalNotice removal={removal} uploadUrl={pageInfo.uploadUrl} />
+      {props.isReuseRefused && <ReuseRefusedNotice />}
       <PageHead title={messages.title} caption={pageInfo.over} lead={pageInfo.lead} />
       <p>
         <strong>{formatProgress(props, language)}</strong>
@@ -79,6 +84,8 @@ function ListSlot({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
   const { pageInfo, forms, uploadStatus, received, openSlot } = props;
   // The page reloads itself just after an upload, which would lose a chosen file.
   const slotForms = uploadStatus.refresh ? undefined : forms.filter(({ slot }) => slot === entry.slot);
+  const named = reuseMessages[usePageContext().language].everyone;
+  const offer = props.reuseOffers.find(({ slot }) => slot === entry.slot);
   const state = getSlotRowState(entry, uploadStatus);
   return (
     <SlotRow entry={entry} state={state} isOpen={entry.slot === openSlot}>
@@ -89,6 +96,7 @@ function ListSlot({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
         received={received}
         isChecking={state === "checking"}
       />
+      {slotForms && offer && <ReuseForm uploadUrl={pageInfo.uploadUrl} named={named} offer={offer} />}
       {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
     </SlotRow>
   );

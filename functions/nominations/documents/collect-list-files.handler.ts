@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { seeOther, type Reply } from "#functions/platform/reply.ts";
+import { htmlReply, seeOther, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
@@ -15,12 +15,20 @@ import { noteRemoval } from "../submit/timely-attempt.rules.ts";
 import { filesMessages } from "./files.messages.ts";
 import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { discardUpload } from "./pending/pending-uploads.ts";
-import { loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
-import { showUploadPage } from "./show-upload-page.ts";
+import { loadReturnedPapers, loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
+import { prepareUploads } from "./prepare-uploads.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { loadLatestNominations } from "../dossier/season-nominations.ts";
+import { CollectFilesPage } from "./collect-files.page.tsx";
+import { loadReuseOffers } from "./reuse/load-reuse-offers.ts";
+import { reusePaperInList } from "./reuse/reuse-paper.ts";
+import type { Borrower, ReuseOffer } from "./reuse/reuse.rules.ts";
 
 const dependencies = [
   providers.clock,
   providers.files,
+  providers.hasher,
   providers.nominations,
   providers.peopleLists,
   providers.publicUrl,
@@ -32,22 +40,26 @@ type ListFilesDeps = DepsFrom<typeof dependencies>;
 type ListFilesRequest = SignedInRequest<{ list: string }>;
 
 /** Shows and edits the documents shared by a whole people list, until the list is submitted. */
-export async function collectListFiles(deps: ListFilesDeps, request: ListFilesRequest): Promise<Reply> {
-  const { list } = await loadOwnPeopleList(deps, request.viewer, request.params.list);
-  if (!takesFiles(list)) return seeOther(routes.peopleList(list.id));
+export function collectListFiles(deps: ListFilesDeps, request: ListFilesRequest): Promise<Reply> {
+  const { viewer, params, method, form } = request;
+  return retryOnConflict(async () => {
+    const { list } = await loadOwnPeopleList(deps, viewer, params.list);
+    await discardUpload(deps, list.id, form);
+    if (!takesFiles(list) || form.has("late")) return seeOther(routes.peopleList(list.id));
+    if (method === "POST" && form.has("reuse")) return reusePaperInList(deps, form, list);
 
-  await discardUpload(deps, list.id, request.form);
-  const files = await deps.peopleLists.listFiles(list.id);
-  return request.method === "POST" ? editFiles(deps, request, list, files) : showFiles(deps, request, list, files);
+    const files = await deps.peopleLists.listFiles(list.id);
+    return method === "POST" ? editFiles(deps, request, list, files) : showFiles(deps, request, list, files);
+  });
 }
 
 async function editFiles(
-  { peopleLists }: ListFilesDeps,
+  { clock, hasher, peopleLists }: ListFilesDeps,
   { form }: ListFilesRequest,
   list: PeopleList,
   files: readonly DossierFile[],
 ): Promise<Reply> {
-  const edit = parseFileEdit(form, files);
+  const edit = parseFileEdit(form, files, { hasher, at: clock.now() });
   const press = noteRemoval(list.press, form.get("remove"));
   if (edit ?? press) await peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
 
@@ -56,23 +68,39 @@ async function editFiles(
 
 async function showFiles(
   deps: ListFilesDeps,
-  request: ListFilesRequest,
+  { pageContext, query }: ListFilesRequest,
   list: PeopleList,
   files: readonly DossierFile[],
 ): Promise<Reply> {
-  const { language } = request.pageContext;
+  const { language } = pageContext;
   const messages = filesMessages[language];
-  return showUploadPage(deps, request, {
-    id: list.id,
-    files,
-    slots: sharedDocumentSlots(list, files, await loadReturnsElsewhere(deps, list, files)),
+  const uploadUrl = routes.peopleListFiles(list.id);
+  const slots = sharedDocumentSlots(list, files, await loadReturnsElsewhere(deps, list, files));
+  const uploads = await prepareUploads(deps, { pageContext, query }, { id: list.id, returnPath: uploadUrl, files, slots });
+
+  return htmlReply(pageContext, CollectFilesPage, {
+    ...uploads,
+    slots,
+    reuseOffers: await loadOffers(deps, list, { files, pending: uploads.uploadStatus.pending }),
+    isReuseRefused: query.get("said") === "notReused",
     pageInfo: {
       over: `${messages.forAll(list.people)} · ${shortAwardName(list.award)[language]}`,
       lead: isWaiting(list.press) ? submitMessages[language].press.editsStop : messages.leadForAll,
-      uploadUrl: routes.peopleListFiles(list.id),
+      uploadUrl,
       back: { href: routes.peopleList(list.id), label: messages.backToList },
     },
   });
+}
+
+async function loadOffers(
+  deps: ListFilesDeps,
+  list: PeopleList,
+  uploads: Pick<Borrower, "files" | "pending">,
+): Promise<ReuseOffer[]> {
+  const [season, returned] = await Promise.all([deps.registry.findSeason(list.seasonId), loadReturnedPapers(deps, list)]);
+  if (!season) throw new NotFound(`Season ${list.seasonId} of list ${list.id} was not found`);
+  const listed = await loadLatestNominations(deps, season, list.ownerId);
+  return loadReuseOffers(deps, { ...uploads, holder: list, returned }, listed);
 }
 
 export const handler = page({

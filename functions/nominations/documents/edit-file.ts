@@ -5,11 +5,11 @@ import type { Id } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import { noteRemoval } from "../submit/timely-attempt.rules.ts";
-import { parseFileEdit } from "./files.rules.ts";
+import { parseFileEdit, toFileEvent } from "./files.rules.ts";
 
-/** Removes, moves or turns a dossier's file, for the page and for the API. Returns the files as they were before. */
+/** Edits a dossier's file, for the page and for the API. Returns the files as they were before. */
 export async function editFile(
-  { nominations, clock }: Pick<Deps, "clock" | "nominations">,
+  { nominations, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations">,
   id: Id,
   { form, seat }: { readonly form: URLSearchParams; readonly seat: PersonRole },
 ): Promise<readonly DossierFile[]> {
@@ -17,14 +17,15 @@ export async function editFile(
   const at = clock.now();
   await changeDraft({ nominations }, id, async (nomination) => {
     files = await nominations.listFiles(id);
-    const edit = parseFileEdit(form, files);
+    const edit = parseFileEdit(form, files, { hasher, at });
     const press = noteRemoval(nomination.press, form.get("remove"));
     const after = { ...nomination, ...(press && { press }), updatedAt: at };
     if (!edit) return press && { after, events: [] };
 
     const { kind, file, changed } = edit;
     const facts = { slot: file.slot, name: file.name, file: file.id };
-    return { after, files: changed, events: [{ kind, at, actor: actorFromSeat(seat), facts }] };
+    const event = kind === "file-accepted" ? toFileEvent(file) : { kind, facts };
+    return { after, files: changed, events: [{ ...event, at, actor: actorFromSeat(seat) }] };
   });
   return files;
 }

@@ -8,11 +8,12 @@ export const currentFiles = (files: readonly DossierFile[]): AcceptedFile[] =>
     .filter(({ removed, held }) => !removed && !held)
     .toSorted((a, b) => slotNames.indexOf(a.slot) - slotNames.indexOf(b.slot) || (a.position ?? 0) - (b.position ?? 0));
 
-/** Returns the files of a submitted version in their submitted order, ignoring later moves. */
+/** Returns the files of a submitted version as they were submitted, ignoring later moves and turns. */
 export function filesOfVersion(
-  { fileIds }: Pick<DossierVersion, "fileIds">,
+  { fileIds, turns }: Pick<DossierVersion, "fileIds" | "turns">,
   files: readonly DossierFile[],
 ): AcceptedFile[] {
   const accepted = files.filter((file) => file.state === "accepted");
-  return fileIds.flatMap((id) => accepted.find((file) => file.id === id) ?? []);
+  const submitted = fileIds.flatMap((id) => accepted.find((file) => file.id === id) ?? []);
+  return submitted.map((file) => (turns && turns[file.id] !== file.turned ? { ...file, turned: turns[file.id] } : file));
 }

@@ -28,6 +28,7 @@ export const filesMessages = defineMessages({
     signedByHand: "Gửi bản đã ký tay, đóng dấu",
     full: (count: number) => `Đã đủ ${count} tệp. Muốn gửi tệp khác, hãy bỏ bớt một tệp.`,
     remove: "Bỏ tệp này",
+    restore: "Lấy lại tệp này",
     dismiss: "Đã hiểu, ẩn thông báo này",
     refused: (name: string) => `Không nhận được tệp “${name}”`,
     checking: "Đang kiểm tra tệp vừa gửi",
@@ -86,6 +87,7 @@ export const filesMessages = defineMessages({
     full: (count: number) =>
       `There ${agreeWith(count, "is", "are")} already ${withCount(count, "file")}. To send another, remove one.`,
     remove: "Remove this file",
+    restore: "Put this file back",
     dismiss: "Understood, hide this",
     refused: (name: string) => `The file “${name}” was not accepted`,
     checking: "Checking the file you sent",

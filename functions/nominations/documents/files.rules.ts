@@ -3,8 +3,11 @@ import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
-import { insertIntoSlot, movePage, removePage } from "./pages/pages.rules.ts";
-import { asRemoved, findUnfinishedPaper, finishPaper, type UnfinishedPaper } from "./pages/unfinished.rules.ts";
+import { insertIntoSlot, movePage, removePage, restorePage } from "./pages/pages.rules.ts";
+import { asRemoved, findUnfinishedPaper, finishPaper, pagesOf, type UnfinishedPaper } from "./pages/unfinished.rules.ts";
+import { remainingSlotCapacity } from "./pages/limits.rules.ts";
+import { deriveFileId } from "#schemas/files/upload-key.ts";
+import type { Instant } from "#schemas/primitives.ts";
 
 export type NominationFilesUpdate = NominationUpdate & { readonly files: readonly DossierFile[] };
 
@@ -29,17 +32,24 @@ export function toFileEvent(file: DossierFile): EventContent {
 
 /** An edit requested on the upload page, with the file records that it changes. */
 type FileEdit = {
-  readonly kind: "file-finished" | "file-moved" | "file-removed" | "file-turned";
+  readonly kind: "file-accepted" | "file-finished" | "file-moved" | "file-removed" | "file-turned";
   readonly file: DossierFile;
   readonly changed: readonly DossierFile[];
 };
 
+type EditContext = { readonly hasher: (text: string) => string; readonly at: Instant };
+
 /**
- * Parses `move={id}&to={page}`, `turn={id}&to={degrees}` or what `parseBasicEdit` takes into an edit; undefined when
+ * Parses `move={id}&to={page}`, `turn={id}&to={degrees}`, `restore={id}` or what `parseBasicEdit` takes into an edit; undefined when
  * nothing changes, as on a repeated request.
  */
-export function parseFileEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
+export function parseFileEdit(
+  form: URLSearchParams,
+  files: readonly DossierFile[],
+  context: EditContext,
+): FileEdit | undefined {
   const file = findEditedFile(form, files);
+  if (form.has("restore")) return file && restoreFile(files, file, context);
   if (!file || file.removed) return undefined;
   if (form.has("turn")) return turnPhoto(file, form.get("to"));
   if (!form.has("move")) return parseBasicEdit(form, files);
@@ -62,6 +72,36 @@ export function parseBasicEdit(form: URLSearchParams, files: readonly DossierFil
   if (!paper?.arrived.some(({ id }) => id === file.id)) return undefined;
   if (form.get("keep") !== "old") return { kind: "file-finished", file, changed: finishPaper(paper) };
   return paper.old.length > 0 ? { kind: "file-removed", file, changed: paper.arrived.map(asRemoved) } : undefined;
+}
+
+/** The removal is hashed and cannot be undone, so the page comes back as a new record of the same bytes. */
+function restoreFile(files: readonly DossierFile[], file: DossierFile, { hasher, at }: EditContext): FileEdit | undefined {
+  if (!isRestorable(files, file)) return undefined;
+  const id = deriveFileId(hasher, { key: file.id, versionId: "restored" });
+  if (files.some((other) => other.id === id)) return undefined;
+
+  // Without `batch` it counts as sent now, as any change after a press of the submit button does.
+  const { batch: _batch, ...page } = file;
+  const copy = { ...page, id, receivedAt: at, removed: false };
+  return { kind: "file-accepted", file: copy, changed: restorePage(files, copy) };
+}
+
+/** A generated document may have been removed because its text changed, so it is confirmed anew instead. */
+function isRestorable(files: readonly DossierFile[], file: DossierFile): file is AcceptedFile {
+  if (file.state !== "accepted" || !file.removed || file.held || file.confirmed) return false;
+  const pages = pagesOf(files, file.slot);
+  const hasOtherInPlace = pages.some(({ confirmed, sha256, name }) => confirmed ?? (sha256 === file.sha256 && name === file.name));
+  const hasRoom = pages.length < remainingSlotCapacity(files, file.slot, "all");
+  return !hasOtherInPlace && hasRoom;
+}
+
+/** What a page says after a removal. It has a `file` if that can be taken back. */
+export type Removal = { readonly file: AcceptedFile | undefined };
+
+export function findRemoval(query: URLSearchParams, files: readonly DossierFile[]): Removal | undefined {
+  if (query.get("said") !== "removed") return undefined;
+  const file = files.find(({ id }) => id === query.get("file"));
+  return { file: file && isRestorable(files, file) ? file : undefined };
 }
 
 function turnPhoto(file: DossierFile, to: string | null): FileEdit | undefined {
@@ -88,12 +128,15 @@ export const openRowSuffix = (slot: Slot, anchor: string = slot): string => `?op
 export function fileEditRedirectSuffix(form: URLSearchParams, files: readonly DossierFile[]): string {
   const file = findEditedFile(form, files);
   if (form.has("turn")) return file ? openRowSuffix(file.slot, file.id) : "";
-  if (form.has("move") || form.has("finish")) return file ? openRowSuffix(file.slot) : "";
-  return file ? `?said=removed&open=${file.slot}` : "?said=removed";
+  // Dismissing a refusal removes nothing from the dossier.
+  if (!form.has("remove") || file?.state === "refused") return file ? openRowSuffix(file.slot) : "";
+  return file ? `?said=removed&open=${file.slot}&file=${file.id}` : "?said=removed";
 }
 
-const findEditedFile = (form: URLSearchParams, files: readonly DossierFile[]): DossierFile | undefined =>
-  files.find(({ id }) => id === (form.get("turn") ?? form.get("move") ?? form.get("remove") ?? form.get("finish")));
+function findEditedFile(form: URLSearchParams, files: readonly DossierFile[]): DossierFile | undefined {
+  const field = ["restore", "turn", "move", "remove", "finish"].find((name) => form.has(name));
+  return files.find(({ id }) => id === form.get(field ?? ""));
+}
 
 /** An upload that is not among its record's files. A written opinion's has no slot. */
 export type UnrecordedUpload = {

@@ -5,9 +5,9 @@ import type { UploadStatus } from "./files.rules.ts";
 
 /**
  * The state of a row of the checklist. `checking`: a file for it is being checked. `unjudged`: it is there, but a vote
- * returned the dossier for a reason that may concern it.
+ * returned the dossier for a reason that may concern it. `listed`: its people list will bring it.
  */
-export type RowState = ChecklistEntryState | "checking" | "unjudged";
+export type RowState = ChecklistEntryState | "checking" | "listed" | "unjudged";
 
 export const getSlotRowState = ({ slot, state }: SlotEntry, { pending }: UploadStatus): RowState =>
   pending.some((upload) => upload.slot === slot) ? "checking" : state;

@@ -8,7 +8,7 @@ import type { Language } from "#schemas/primitives.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { filesMessages } from "./files.messages.ts";
-import { isDisplayablePhoto } from "./files.rules.ts";
+import { isDisplayablePhoto, type Removal } from "./files.rules.ts";
 import { describeFileRefusal } from "./refusals.messages.ts";
 import { ReturnElsewhereNotice } from "./reuse/reuse.page.tsx";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
@@ -101,7 +101,9 @@ function PageRow({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
             <span class="hidden"> – {file.name}</span>
           </a>
         )}
-        <RemoveButton {...row} act={messages.remove} />
+        <div class="apart">
+          <FileButton {...row} field="remove" act={messages.remove} />
+        </div>
       </div>
       {replacement && (
         <UploadForm
@@ -159,15 +161,33 @@ export function FileRefusalNotice({ file, takesFocus = false, ...props }: Refusa
       <p>
         {why} {next}
       </p>
-      <RemoveButton {...props} file={file} act={filesMessages[language].dismiss} />
+      <FileButton {...props} file={file} field="remove" act={filesMessages[language].dismiss} />
     </Notice>
   );
 }
 
-const RemoveButton = ({ uploadUrl, file, act }: FileActionProps & { readonly act: string }) => (
+export function RemovalNotice({ removal, uploadUrl }: { readonly removal: Removal | undefined; readonly uploadUrl: string }) {
+  const messages = filesMessages[usePageContext().language];
+  if (!removal) return null;
+  const { file } = removal;
+  return (
+    <Notice kind="done" title={messages.removed} takesFocus>
+      {file && (
+        <div class="file-acts">
+          <span class="as-typed">{file.name}</span>
+          <FileButton uploadUrl={uploadUrl} file={file} field="restore" act={messages.restore} />
+        </div>
+      )}
+    </Notice>
+  );
+}
+
+type FileButtonProps = FileActionProps & { readonly field: "remove" | "restore"; readonly act: string };
+
+const FileButton = ({ uploadUrl, file, field, act }: FileButtonProps) => (
   <form method="post" action={uploadUrl}>
     <CsrfField />
-    <input type="hidden" name="remove" value={file.id} />
+    <input type="hidden" name={field} value={file.id} />
     <button class="plain" type="submit">
       {act}
       <span class="hidden"> – {file.name}</span>

@@ -27,6 +27,7 @@ import {
 } from "./people-list.rules.ts";
 import { loadListJob, loadListMembers, processPeopleList, type PeopleListDeps } from "./process-people-list.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
+import { loadReturnsElsewhere } from "../documents/reuse/load-returned-papers.ts";
 
 type PageDeps = PeopleListDeps & Pick<Deps, "uploadInbox">;
 
@@ -83,15 +84,16 @@ export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ 
   const showsDiscardPage = isDiscarding || list.state === "discarded";
   const pressedAt = !showsDiscardPage && press.status?.counts ? press.status.pressedAt : now;
   const drafts = members.filter(({ state }) => state === "draft");
-  const [obstacles, printedLines] = await Promise.all([
+  const [obstacles, printedLines, returnsElsewhere] = await Promise.all([
     showsDiscardPage || drafts.length > 0 ? loadPeopleListObstacles(deps, target, pressedAt) : [],
     loadPrintedLines(deps, target, drafts),
+    takesFiles(processed) ? loadReturnsElsewhere(deps, list, files) : [],
   ]);
 
   return htmlReply(
     pageContext,
     NominatePeoplePage,
-    { ...pageProps, list: processed, created, press, isDiscarding, obstacles, printedLines },
+    { ...pageProps, list: processed, created, press, isDiscarding, obstacles, printedLines, returnsElsewhere },
     status,
   );
 }

@@ -30,6 +30,8 @@ import { CertificateLinks } from "./certificate-links.page.tsx";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { bySheetMessages } from "./people-list.messages.ts";
 import { hasSentDocuments } from "./people-list.rules.ts";
+import { ReturnElsewhereNotice } from "../documents/reuse/reuse.page.tsx";
+import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
 
 type Props = {
   readonly list: PeopleList;
@@ -39,6 +41,8 @@ type Props = {
   /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
   readonly uploadStatus: UploadStatus;
+  /** Why other dossiers were returned for these very papers. */
+  readonly returnsElsewhere?: readonly ReturnElsewhere[];
   readonly press?: SubmitAttemptNotice;
   /** The page asks whether to discard the list. */
   readonly isDiscarding?: boolean;
@@ -167,6 +171,7 @@ function CreatedNominationsPage(props: CreatedProps) {
         </Notice>
       )}
       {!isSubmitted && left > 0 && <PrintedLines lines={props.printedLines} owner={props.target.owner} />}
+      {left > 0 && props.returnsElsewhere?.map((cause) => <ReturnElsewhereNotice cause={cause} />)}
       {!isSubmitted && left > 0 && obstacles.length === 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>

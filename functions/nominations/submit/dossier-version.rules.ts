@@ -14,7 +14,7 @@ type DossierVersionInput = {
 };
 
 /** What a reader compares between two versions. */
-export type DossierContent = Pick<DossierVersion, "nomineeName" | "position" | TextField | "scores" | "fileIds">;
+export type DossierContent = Pick<DossierVersion, "nomineeName" | "position" | TextField | "scores" | "fileIds" | "turns">;
 
 export function toDossierContent(nomination: Nomination, files: readonly DossierFile[]): DossierContent {
   const { scoreSheet } = nomination;
@@ -28,6 +28,7 @@ export function toDossierContent(nomination: Nomination, files: readonly Dossier
       scores: scoreSheet.lines.map(({ criterion, self }) => ({ criterion, self })),
     }),
     fileIds: currentFiles(files).map(({ id }) => id),
+    turns: Object.fromEntries(currentFiles(files).flatMap(({ id, turned }) => (turned ? [[id, turned]] : []))),
   };
 }
 

@@ -35,7 +35,7 @@ export function digestText(hasher: Hasher, nomination: Nomination): string {
 type Content = { readonly files: readonly DossierFile[]; readonly events: readonly ReadableEvent[] };
 
 /** The events that change a dossier's files without an upload. */
-export const fileEditKinds = ["file-removed", "file-moved", "file-finished"] as const;
+export const fileEditKinds = ["file-removed", "file-moved", "file-turned", "file-finished"] as const;
 
 const listFileIds = (files: readonly DossierFile[], pending: readonly UnrecordedUpload[]): string[] =>
   [...files.filter(({ state }) => state === "accepted"), ...pending].map(({ id }) => id).toSorted();

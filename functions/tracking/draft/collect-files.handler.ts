@@ -31,21 +31,21 @@ const dependencies = [
   providers.uploadInbox,
 ];
 
-/** Shows the draft's page, also for a returned dossier. A POST removes, moves or turns a file, or reuses a paper. */
+/** Shows the draft's page, also for a returned dossier. A POST edits a file, or reuses a paper. */
 export async function collectFiles(
   deps: DepsFrom<typeof dependencies>,
   request: SignedInRequest<{ id: string }>,
 ): Promise<Reply> {
   const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
+  await discardUpload(deps, nomination.id, request.form);
+  if (request.form.has("late")) return seeOther(routes.nomination(nomination.id));
   if (!isEditable(nomination)) return seeOther(`${routes.nomination(nomination.id)}?said=sealed`);
   if (request.method === "POST" && request.form.has("reuse")) return reusePaper(deps, request, nomination);
-
-  await discardUpload(deps, nomination.id, request.form);
   return request.method === "POST" ? applyEdit(deps, request, nomination, seat) : showFiles(deps, request, nomination);
 }
 
 async function applyEdit(
-  deps: Pick<Deps, "clock" | "nominations">,
+  deps: Pick<Deps, "clock" | "hasher" | "nominations">,
   { form, query }: SignedInRequest,
   { id }: Nomination,
   seat: PersonRole,

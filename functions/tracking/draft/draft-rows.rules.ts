@@ -10,6 +10,7 @@ import { listReturnRequests } from "#functions/nominations/dossier/return.rules.
 import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
+import { isBorrowed } from "#functions/nominations/documents/reuse/same-file.rules.ts";
 
 type DraftView = NominationView & { readonly uploadStatus: UploadStatus };
 
@@ -48,13 +49,23 @@ export function planDraftRows(view: DraftView): DraftRows {
 const withoutTick = <Row extends DraftRow>(row: Row): Row =>
   row.state === "done" || row.state === "covered" ? { ...row, state: "unjudged" } : row;
 
-function listDocumentRows({ checklist, is, uploadStatus }: DraftView): DocumentRow[] {
+function listDocumentRows(view: DraftView): DocumentRow[] {
+  const { checklist, is, uploadStatus } = view;
   // Only the writer can declare a whole scan, so nobody else is asked for one.
   const isOffered = ({ slot, state }: SlotEntry) => slot !== "whole-dossier" || is.writer || state !== "optional";
   return checklist.slots
     .filter(isOffered)
     .toSorted((one, other) => rankDocument(one) - rankDocument(other))
-    .map((entry) => ({ kind: "slot", entry, state: getSlotRowState(entry, uploadStatus) }));
+    .map((entry) => {
+      const state = getSlotRowState(entry, uploadStatus);
+      return { kind: "slot", entry, state: state === "missing" && comesFromList(view, entry) ? "listed" : state };
+    });
+}
+
+/** A list gives its papers to each member when it is submitted, and does not repeat a copy that was removed. */
+function comesFromList({ nomination, files }: DraftView, { slot, byScale, unfinished }: SlotEntry): boolean {
+  const hadCopy = files.some((file) => file.slot === slot && file.state === "accepted" && isBorrowed(file));
+  return nomination.state === "draft" && nomination.listId !== undefined && !byScale && !unfinished && !hadCopy;
 }
 
 /** Whether there is a report decides what the letter and the merit line need, so it comes early. */
@@ -99,7 +110,7 @@ export function findNextRow({ listed }: DraftRows): DraftRow | undefined {
 
 function needsWork(row: DraftRow): boolean {
   if (row.kind === "text") return row.state === "fix";
-  if (row.kind !== "slot") return false;
+  if (row.kind !== "slot" || row.state === "listed") return false;
   const { required, filled, state, unfinished } = row.entry;
   return state === "fix" || unfinished !== undefined || (required && !filled && state !== "asked");
 }
@@ -107,7 +118,7 @@ function needsWork(row: DraftRow): boolean {
 /** Counts the rows that are complete. After a vote's return, the system cannot tell. */
 export function countReadyRows(view: DraftView, { listed }: DraftRows): { ready: number; total: number } | undefined {
   if (view.checklist.voteReasons.length > 0) return undefined;
-  const counted = listed.filter(({ state }) => state !== "optional");
+  const counted = listed.filter(({ state }) => state !== "optional" && state !== "listed");
   return { ready: counted.filter(({ state }) => state === "done").length, total: counted.length };
 }
 

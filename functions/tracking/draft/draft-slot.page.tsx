@@ -21,6 +21,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
 import { draftMessages } from "./draft.messages.ts";
+import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 
 export type DraftDocumentsProps = NominationView & {
   readonly forms: readonly SlotUploadForm[];
@@ -60,9 +61,21 @@ export function DraftSlot(props: Props) {
         received={received}
         isChecking={state === "checking"}
       />
-      {offer && !props.uploadStatus.refresh && <ReuseForm nomination={nomination} offer={offer} />}
+      {state === "listed" && <FromList {...props} />}
+      {offer && state !== "listed" && !props.uploadStatus.refresh && (
+        <ReuseForm uploadUrl={uploadUrl} named={labelNominee(nomination.nominee)} offer={offer} />
+      )}
       {byScale ? <Points {...props} /> : <WaysToFill {...props} />}
     </SlotRow>
+  );
+}
+
+function FromList({ nomination }: Props) {
+  const messages = draftMessages[usePageContext().language];
+  return (
+    <p class="hint">
+      {messages.fromList} <a href={routes.peopleListFiles(nomination.listId ?? "")}>{messages.listPapers}</a>
+    </p>
   );
 }
 

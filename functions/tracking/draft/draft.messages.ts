@@ -14,6 +14,8 @@ export const draftMessages = defineMessages({
     ready: (ready: number, total: number) => `Đã có ${ready}/${total} mục`,
     toPrepare: (total: number) => `Cần ${total} mục`,
     checkAndSubmit: "Xem lại và nộp",
+    fromList: "Khi nộp danh sách, giấy này được lấy từ danh sách. Chỉ gửi ở đây nếu người này có bản riêng.",
+    listPapers: "Giấy tờ của danh sách",
     afterSubmit: "Sau khi nộp",
   },
   en: {
@@ -29,6 +31,8 @@ export const draftMessages = defineMessages({
     ready: (ready, total) => `${ready} of ${total} ready`,
     toPrepare: (total) => `${total} to prepare`,
     checkAndSubmit: "Check and submit",
+    fromList: "The list brings this document when it is submitted. Send one here only if this person has their own.",
+    listPapers: "The list’s documents",
     afterSubmit: "After you submit",
   },
 });

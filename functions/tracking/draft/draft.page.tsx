@@ -3,7 +3,8 @@ import { hasOnlyMeritLine } from "#functions/nominations/achievement-report/meri
 import { detailFieldUrl } from "#functions/nominations/achievement-report/parts.rules.ts";
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { ChecklistCard, ChecklistRow, RowGroup } from "#functions/nominations/documents/checklist-row.page.tsx";
-import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
+import type { Removal } from "#functions/nominations/documents/files.rules.ts";
+import { RemovalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
 import { OneFileNotice, ReuseRefusedNotice } from "#functions/nominations/documents/reuse/reuse.page.tsx";
 import { countMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
@@ -25,7 +26,6 @@ import { TimelyAttemptNotice } from "#functions/nominations/submit/timely-attemp
 import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { UploadExpiryNote } from "#functions/platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
-import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { needsOnlyMerit, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { NominationSummary } from "#schemas/nominations/nomination.ts";
@@ -48,7 +48,7 @@ type Props = DraftDocumentsProps &
     readonly namesake: NominationSummary | undefined;
     readonly fullGroup: FullGroup | undefined;
     readonly heldAward: HeldAward | undefined;
-    readonly removed: boolean;
+    readonly removal: Removal | undefined;
     readonly isReuseRefused: boolean;
   };
 
@@ -61,7 +61,7 @@ export function DraftPage(props: Props) {
       <ActionNotice {...props} />
       {props.press && <TimelyAttemptNotice {...props.press} />}
       <PendingUploads status={uploadStatus} action={routes.nominationFiles(nomination.id)} />
-      {props.removed && <Notice kind="done" title={filesMessages[language].removed} takesFocus />}
+      <RemovalNotice removal={props.removal} uploadUrl={routes.nominationFiles(nomination.id)} />
       {props.isReuseRefused && <ReuseRefusedNotice />}
       <PageHead
         title={nomination.nominee.name}
@@ -129,6 +129,7 @@ function DraftChecklist(props: Props) {
   // A notice at the top then has the page's one primary button, or says that nothing can be done.
   const isBlocked = isSettled(props) || props.unpledged.length > 0;
   const next = isBlocked ? undefined : findNextRow(rows);
+  const needsList = rows.listed.some(({ state }) => state === "listed");
   const isComplete = isDraft ? countMissingDocuments(checklist.slots) === 0 : hasReply;
   return (
     <div class="draft">
@@ -157,8 +158,9 @@ function DraftChecklist(props: Props) {
         <SubmitPanel
           {...props}
           count={countReadyRows(props, rows)}
+          listId={needsList ? nomination.listId : undefined}
           hasForm={isDraft ? !uploadStatus.refresh : hasReply}
-          isNext={isComplete && !isBlocked && !next}
+          isNext={(isComplete || needsList) && !isBlocked && !next}
         />
       )}
     </div>

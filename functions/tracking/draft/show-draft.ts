@@ -2,7 +2,7 @@ import { editMeritForm } from "#functions/nominations/achievement-report/part-fo
 import { serializeStoredPart } from "#functions/nominations/achievement-report/stored-part.rules.ts";
 import { loadReturnedPapers } from "#functions/nominations/documents/reuse/load-returned-papers.ts";
 import { loadReuseOffers } from "#functions/nominations/documents/reuse/load-reuse-offers.ts";
-import { prepareUploads } from "#functions/nominations/documents/show-upload-page.ts";
+import { prepareUploads } from "#functions/nominations/documents/prepare-uploads.ts";
 import {
   loadLatestNominations,
   loadOtherDossiers,
@@ -44,7 +44,7 @@ export async function showDraft(
   const { pending } = uploads.uploadStatus;
   const [others, reuseOffers] = await Promise.all([
     loadOtherDossiers(deps, nomination, owner, listed),
-    view.is.writer ? [] : loadReuseOffers(deps, { nomination, files, pending, returned }, listed),
+    view.is.writer ? [] : loadReuseOffers(deps, { holder: nomination, files, pending, returned }, listed),
   ]);
   const [first, heldAward] = await Promise.all([findFirstDossier(deps, view, others), findHeldAward(deps, view)]);
   return htmlReply(pageContext, DraftPage, {
@@ -55,7 +55,6 @@ export async function showDraft(
     first,
     reuseOffers,
     namesake: findNamesakeDossier(nomination, listed),
-    removed: query.get("said") === "removed",
     isReuseRefused: query.get("said") === "notReused",
     meritForm: editMeritForm(pageContext.language, nomination),
     seen: deps.hasher(serializeStoredPart("merit", nomination, season.year)),

@@ -6,21 +6,22 @@ import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import type { NominationView } from "../status.rules.ts";
 import { draftMessages } from "./draft.messages.ts";
 import { submitFormId } from "./text-rows.page.tsx";
+import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 
 type Props = NominationView & {
   readonly count: { readonly ready: number; readonly total: number } | undefined;
   /** Without the form, the button is a link to the final check. */
   readonly hasForm: boolean;
+  /** Set for a draft that is submitted with this people list. */
+  readonly listId: string | undefined;
   readonly isNext: boolean;
 };
 
 /** Keeps the progress and the submit button in view: beside the checklist, or at the foot of a phone. */
 export function SubmitPanel(props: Props) {
-  const { nomination, count, hasForm, isNext } = props;
+  const { nomination, count } = props;
   const messages = draftMessages[usePageContext().language];
   const isReturned = nomination.state === "returned";
-  const label = isReturned ? messages.resubmit : messages.checkAndSubmit;
-  const kind = isNext ? "primary" : "secondary";
   return (
     <div class="submit-panel">
       <div>
@@ -34,17 +35,31 @@ export function SubmitPanel(props: Props) {
           </>
         )}
       </div>
-      {hasForm ? (
-        <Button kind={kind} form={submitFormId}>
-          {label}
-        </Button>
-      ) : (
-        <ButtonLink kind={kind} href={routes.nominationSubmit(nomination.id)}>
-          {label}
-        </ButtonLink>
-      )}
+      <SubmitButton {...props} />
       <StagesAhead {...props} />
     </div>
+  );
+}
+
+function SubmitButton({ nomination, listId, hasForm, isNext }: Props) {
+  const { language } = usePageContext();
+  const messages = draftMessages[language];
+  const label = nomination.state === "returned" ? messages.resubmit : messages.checkAndSubmit;
+  const kind = isNext ? "primary" : "secondary";
+  if (listId !== undefined)
+    return (
+      <ButtonLink kind={kind} href={routes.peopleList(listId)}>
+        {filesMessages[language].backToList}
+      </ButtonLink>
+    );
+  return hasForm ? (
+    <Button kind={kind} form={submitFormId}>
+      {label}
+    </Button>
+  ) : (
+    <ButtonLink kind={kind} href={routes.nominationSubmit(nomination.id)}>
+      {label}
+    </ButtonLink>
   );
 }
 

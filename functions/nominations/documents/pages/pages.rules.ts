@@ -1,6 +1,6 @@
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import { findPlaceInSentOrder, isObsolete, isSameBatch, mayComplete, wasSentBefore } from "./batches.rules.ts";
-import { asRemoved, findUnfinishedPaper, finishIfWhole, heldPagesOf, isCounted, pagesOf } from "./unfinished.rules.ts";
+import { asFinished, asRemoved, findUnfinishedPaper, finishIfWhole, heldPagesOf, isCounted, pagesOf } from "./unfinished.rules.ts";
 
 /**
  * Returns the records to write when a checked file enters its slot. It becomes the last page, unless it replaces one or
@@ -9,10 +9,13 @@ import { asRemoved, findUnfinishedPaper, finishIfWhole, heldPagesOf, isCounted, 
 export function insertIntoSlot(files: readonly DossierFile[], file: DossierFile, replaces?: string): DossierFile[] {
   if (isObsolete(files, file)) return [asRemoved(file)];
 
-  const cleared = files.filter((older) => clearsRefusal(file, older)).map(asRemoved);
+  const cleared = clearRefusals(files, file);
   if (file.state === "refused") return [...cleared, file];
   return [...cleared, ...finishIfWhole(files, file.slot, placePage(files, file, replaces))];
 }
+
+export const clearRefusals = (files: readonly DossierFile[], file: DossierFile): DossierFile[] =>
+  files.filter((older) => clearsRefusal(file, older)).map(asRemoved);
 
 /**
  * A new attempt clears the refusals of earlier ones. A page's refusal remains while the other pages of its batch
@@ -123,6 +126,15 @@ const renumber = (pages: readonly AcceptedFile[], stored: readonly AcceptedFile[
 /** Returns the records to write to remove a file. Its record stays, because earlier versions of a dossier show it. */
 export const removePage = (files: readonly DossierFile[], file: DossierFile): DossierFile[] =>
   finishIfWhole(files, file.slot, [asDropped(file)]);
+
+/** Returns the records to write so that a removed page stands where it stood. `copy` is its new record. */
+export function restorePage(files: readonly DossierFile[], copy: AcceptedFile): DossierFile[] {
+  const pages = pagesOf(files, copy.slot);
+  const place = pages.filter(({ position = 0 }) => position < (copy.position ?? 0)).length;
+  // Its document may have been called complete since.
+  const page = pages.length === 0 || pages.some(isCounted) ? copy : asFinished(copy);
+  return finishIfWhole(files, copy.slot, renumber(pages.toSpliced(place, 0, page), pages));
+}
 
 /**
  * Returns the records to write so that a file becomes page `to` (from 1); none if it already is, or if there is no such

@@ -13,10 +13,12 @@ type Props = {
   readonly status: UploadStatus | undefined;
   /** Where its buttons post. Defaults to the page itself. */
   readonly action?: string;
+  /** The page takes no `remove`, so a late upload cannot be dismissed. */
+  readonly isReadOnly?: boolean;
 };
 
 /** Names the uploads that are being checked, the documents that lack files, and the uploads that came too late. */
-export function PendingUploads({ status, action }: Props) {
+export function PendingUploads({ status, action, isReadOnly = false }: Props) {
   const pageContext = usePageContext();
   if (!status) return null;
   const { pending, late, unfinished, refresh } = status;
@@ -57,6 +59,18 @@ export function PendingUploads({ status, action }: Props) {
             </p>
           ))}
           <p>{messages.lateNext}</p>
+          {!isReadOnly && (
+            <form method="post" action={action ?? path}>
+              <CsrfField />
+              <input type="hidden" name="late" value="yes" />
+              {late.map(({ id }) => (
+                <input type="hidden" name="remove" value={id} />
+              ))}
+              <button class="plain" type="submit">
+                {messages.dismiss}
+              </button>
+            </form>
+          )}
         </Notice>
       )}
     </>

@@ -68,8 +68,8 @@ export async function loadUploadStatus(
 }
 
 /**
- * Keeps the upload in the form's field `remove` out of its record. Its check may have just ended, so the caller then
- * removes the file of that id as usual.
+ * Keeps the uploads in the form's field `remove` out of their record, and out of its notices. A check may have just ended,
+ * so the caller then removes the file of that id as usual.
  */
 export async function discardUpload(
   { uploadInbox }: InboxDeps,
@@ -77,6 +77,6 @@ export async function discardUpload(
   form: URLSearchParams,
 ): Promise<void> {
   if (!form.has("remove")) return;
-  const upload = (await uploadInbox.list(ownerId)).find(({ id }) => id === form.get("remove"));
-  if (upload) await uploadInbox.saveDropped({ id: upload.id, reason: "removed" });
+  const uploads = (await uploadInbox.list(ownerId)).filter(({ id }) => form.has("remove", id));
+  for (const { id } of uploads) await uploadInbox.saveDropped({ id, reason: "removed" });
 }

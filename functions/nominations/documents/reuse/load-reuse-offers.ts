@@ -4,13 +4,17 @@ import type { NominationSummary } from "#schemas/nominations/nomination.ts";
 import { ReusableSlot } from "#schemas/nominations/returned-paper.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findReturnedPaper } from "./returned-papers.rules.ts";
-import { type Borrower, findReuseOffer, lacksPaper, type ReuseOffer } from "./reuse.rules.ts";
+import { type Borrower, findReuseOffer, needsPaper, type ReuseOffer } from "./reuse.rules.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 
 /** Only the latest started dossiers are compared, because each is read with its texts. */
 const maxLenders = 10;
 
+/** For one paper, each of these costs a query. */
+const maxLendersRead = 4;
+
 /**
- * Loads, for each paper that a dossier lacks, the one that its unit submitted last. `listed` has the unit's dossiers of
+ * Loads, for each paper that a dossier or list needs, the one that its unit submitted last. `listed` has the unit's dossiers of
  * the season, newest first. It may lag, so the lender is read again by key.
  */
 export async function loadReuseOffers(
@@ -18,7 +22,7 @@ export async function loadReuseOffers(
   borrower: Borrower,
   listed: readonly NominationSummary[],
 ): Promise<ReuseOffer[]> {
-  const lacking = ReusableSlot.options.filter((slot) => lacksPaper(borrower, slot));
+  const lacking = ReusableSlot.options.filter((slot) => needsPaper(borrower, slot));
   if (lacking.length === 0) return [];
 
   const lenders = await sortByLastSubmission(
@@ -27,24 +31,38 @@ export async function loadReuseOffers(
   );
   const offers = await Promise.all(
     lacking.map(async (slot) => {
-      const latest = lenders.find(({ award }) => getAward(award).required.includes(slot));
-      return latest && loadOffer(deps, borrower, latest.id, slot);
+      const ids = lenders.filter(({ award }) => getAward(award).required.includes(slot)).map(({ id }) => id);
+      return loadOffer(deps, borrower, ids, slot);
     }),
   );
   return offers.filter((offer) => offer !== undefined);
 }
 
-/** If the lender's paper was returned elsewhere, that dossier may have the one that replaced it. */
+/**
+ * Offers the paper of the first lender. If that paper or the borrower's own was returned, looks for the corrected one: in
+ * the dossier that was returned for it, and then in those of the other lenders.
+ */
 async function loadOffer(
   { nominations }: Pick<Deps, "nominations">,
   borrower: Borrower,
-  lenderId: Id,
+  lenderIds: readonly Id[],
   slot: ReusableSlot,
 ): Promise<ReuseOffer | undefined> {
-  const latest = await nominations.findWithFiles(lenderId);
-  const returned = latest && findReturnedPaper(borrower.returned, latest.files, slot);
-  const lender = returned ? await nominations.findWithFiles(returned.nominationId) : latest;
-  return lender && findReuseOffer(borrower, lender, slot);
+  const findReturnedIn = (files: readonly DossierFile[]) => findReturnedPaper(borrower.returned, files, slot);
+  const readIds = [borrower.holder.id];
+  let returned = findReturnedIn(borrower.files);
+
+  while (readIds.length <= maxLendersRead) {
+    const id = [returned?.nominationId, ...lenderIds].find((one) => one !== undefined && !readIds.includes(one));
+    if (id === undefined) break;
+    readIds.push(id);
+
+    const lender = await nominations.findWithFiles(id);
+    const offer = lender && findReuseOffer(borrower, lender, slot);
+    returned = (lender && findReturnedIn(lender.files)) ?? returned;
+    if (offer || !returned) return offer;
+  }
+  return undefined;
 }
 
 async function sortByLastSubmission(

@@ -7,7 +7,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import { ReusableSlot, type ReturnedPaper } from "#schemas/nominations/returned-paper.ts";
 import type { Digest } from "#schemas/primitives.ts";
-import { currentFiles } from "../file-order.rules.ts";
+import { pagesOf } from "../pages/unfinished.rules.ts";
 
 /** Only a reviewer's reasons name a paper, so a vote returns none. */
 export const listReturnedSlots = (reasons: readonly ReturnReason[]): ReusableSlot[] =>
@@ -21,21 +21,28 @@ export function listNewlyReturned(
 ): ReturnedPaper[] {
   return slots
     .filter((slot) => !findReturnedPaper(known, files, slot))
-    .map((slot) => ({ slot, digests: listDigests(files, slot), nominationId: nomination.id, visit: nomination.visit }))
+    .map((slot) => ({ slot, digests: listDigests(files, slot), turns: listTurns(files, slot), nominationId: nomination.id, visit: nomination.visit }))
     .filter(({ digests }) => digests.length > 0);
 }
 
-/** Compares the whole paper, because adding, replacing or removing one page may be the correction. */
+/** Compares the whole paper, because adding, replacing, removing or turning one page may be the correction. */
 export function findReturnedPaper(
   returned: readonly ReturnedPaper[],
   files: readonly DossierFile[],
   slot: ReusableSlot,
 ): ReturnedPaper | undefined {
   const content = listDigests(files, slot).join();
-  return returned.find((paper) => paper.slot === slot && paper.digests.join() === content);
+  const turns = listTurns(files, slot);
+  return returned.find(
+    (paper) => paper.slot === slot && paper.digests.join() === content && (paper.turns ?? turns).join() === turns.join(),
+  );
 }
 
+const listTurns = (files: readonly DossierFile[], slot: ReusableSlot): string[] =>
+  pagesOf(files, slot)
+    .flatMap(({ sha256, turned }) => (turned ? [`${sha256} ${turned}`] : []))
+    .toSorted();
+
 function listDigests(files: readonly DossierFile[], slot: ReusableSlot): Digest[] {
-  const pages = currentFiles(files).filter((file) => file.slot === slot);
-  return [...new Set(pages.map(({ sha256 }) => sha256))].toSorted();
+  return [...new Set(pagesOf(files, slot).map(({ sha256 }) => sha256))].toSorted();
 }

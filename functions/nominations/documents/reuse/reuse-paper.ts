@@ -5,13 +5,14 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { ReusableSlot } from "#schemas/nominations/returned-paper.ts";
-import { Id } from "#schemas/primitives.ts";
+import { Id, type Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { changeDraft } from "../../dossier/change-draft.ts";
 import { openRowSuffix } from "../files.rules.ts";
 import { loadUnrecordedUploads } from "../pending/pending-uploads.ts";
 import { loadReturnedPapers } from "./load-returned-papers.ts";
-import { copyPaper, findReuseOffer, identifyPaper } from "./reuse.rules.ts";
+import { type Borrower, copyPaper, findReuseOffer, identifyPaper, type PaperCopy } from "./reuse.rules.ts";
+import type { PeopleList } from "#schemas/nominations/people-list.ts";
 
 type ReuseDeps = Pick<Deps, "clock" | "nominations" | "registry" | "uploadInbox">;
 
@@ -26,26 +27,55 @@ export async function reusePaper(
   const { id } = stored;
   const seat = findOwnerSeat(viewer, stored);
   if (!seat) throw new Forbidden(`Only an officer of its unit may reuse a paper in nomination ${id}`);
-  const { slot, lenderId, paper } = parseReuseForm(form);
+  const input = parseReuseForm(form);
 
   let isRepeat = false;
   const { outcome } = await changeDraft(deps, id, async (nomination) => {
-    const [files, lender, returned] = await Promise.all([
-      deps.nominations.listFiles(id),
-      deps.nominations.findWithFiles(lenderId),
-      loadReturnedPapers(deps, nomination),
-    ]);
-    isRepeat = identifyPaper(files, slot) === paper;
-    const { pending } = await loadUnrecordedUploads(deps, { ownerId: id, files, isOpen: true });
-
-    const offer = lender && findReuseOffer({ nomination, files, pending, returned }, lender, slot);
-    if (!offer || identifyPaper(offer.files, slot) !== paper) return undefined;
-    return copyPaper({ nomination, files }, offer, { actor: actorFromSeat(seat), at: deps.clock.now() });
+    const at = deps.clock.now();
+    const files = await deps.nominations.listFiles(id);
+    isRepeat = identifyPaper(files, input.slot) === input.paper;
+    const copy = await prepareCopy(deps, { holder: nomination, files }, input, at);
+    if (!copy) return undefined;
+    const events = copy.events.map((event) => ({ ...event, at, actor: actorFromSeat(seat) }));
+    return { after: { ...nomination, updatedAt: at }, files: copy.files, events };
   });
 
   if (outcome === "not-editable") return seeOther(`${routes.nomination(id)}?said=sealed`);
-  const hasPaper = outcome === "changed" || isRepeat;
-  return seeOther(routes.nominationFiles(id) + (hasPaper ? openRowSuffix(slot) : "?said=notReused"));
+  return showResult(routes.nominationFiles(id), input, outcome === "changed" || isRepeat);
+}
+
+/** Does the same for a people list, which has no events. */
+export async function reusePaperInList(
+  deps: ReuseDeps & Pick<Deps, "peopleLists">,
+  form: URLSearchParams,
+  list: PeopleList,
+): Promise<Reply> {
+  const input = parseReuseForm(form);
+  const files = await deps.peopleLists.listFiles(list.id);
+  const copy = await prepareCopy(deps, { holder: list, files }, input, deps.clock.now());
+  if (copy) await deps.peopleLists.save(list, copy.files);
+
+  const isRepeat = identifyPaper(files, input.slot) === input.paper;
+  return showResult(routes.peopleListFiles(list.id), input, copy !== undefined || isRepeat);
+}
+
+const showResult = (path: string, { slot }: ReuseInput, hasPaper: boolean): Reply =>
+  seeOther(path + (hasPaper ? openRowSuffix(slot) : "?said=notReused"));
+
+async function prepareCopy(
+  deps: ReuseDeps,
+  { holder, files }: Pick<Borrower, "files" | "holder">,
+  { slot, lenderId, paper }: ReuseInput,
+  at: Instant,
+): Promise<PaperCopy | undefined> {
+  const [lender, returned, { pending }] = await Promise.all([
+    deps.nominations.findWithFiles(lenderId),
+    loadReturnedPapers(deps, holder),
+    loadUnrecordedUploads(deps, { ownerId: holder.id, files, isOpen: true }),
+  ]);
+  const borrower = { holder, files, pending, returned };
+  const offer = lender && findReuseOffer(borrower, lender, slot);
+  return offer && identifyPaper(offer.files, slot) === paper ? copyPaper(borrower, offer, at) : undefined;
 }
 
 function parseReuseForm(form: URLSearchParams): ReuseInput {

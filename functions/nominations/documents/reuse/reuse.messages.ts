@@ -10,6 +10,9 @@ export const reuseMessages = defineMessages({
       `Đơn vị đã nộp ${paper} trong hồ sơ của ${lender}. Giấy đó có ghi cả đề nghị này cho ${nominee} không?`,
     view: (paper: string) => `Xem ${paper} đã nộp`,
     act: (paper: string) => `Có, dùng lại ${paper}`,
+    another: (paper: string) => `một ${paper} khác`,
+    replace: (paper: string) => `Có, thay bằng ${paper} đó`,
+    everyone: "mọi người trong danh sách",
     refused: "Chưa dùng lại được giấy tờ đó",
     refusedNext:
       "Hồ sơ này hoặc hồ sơ có giấy tờ đó đã thay đổi, nên không có tệp nào được thêm. Hãy xem lại các mục dưới đây, và tải lên giấy tờ còn thiếu.",
@@ -27,6 +30,9 @@ export const reuseMessages = defineMessages({
       `Your unit submitted the ${paper} in the dossier of ${lender}. Does that paper also name ${nominee} for this award?`,
     view: (paper) => `See the submitted ${paper}`,
     act: (paper) => `Yes, reuse the ${paper}`,
+    another: (paper) => `other ${paper}`,
+    replace: (paper) => `Yes, use the other ${paper} instead`,
+    everyone: "everyone on the list",
     refused: "That paper could not be reused",
     refusedNext:
       "This dossier, or the one with that paper, has changed, so no file was added. Check the list below, and upload what is missing.",

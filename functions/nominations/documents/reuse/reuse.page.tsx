@@ -4,25 +4,29 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { describePapersOfOneFile, describeReturnElsewhere, reuseMessages } from "./reuse.messages.ts";
 import { identifyPaper, type ReuseOffer } from "./reuse.rules.ts";
 
-type Props = { readonly nomination: Nomination; readonly offer: ReuseOffer };
+type Props = {
+  readonly uploadUrl: string;
+  /** Whom the paper must name: a nominee, or the people of a list. */
+  readonly named: string;
+  readonly offer: ReuseOffer;
+};
 
 /** The system cannot read whom an uploaded paper names, so it asks, and links to the paper. */
-export function ReuseForm({ nomination, offer: { slot, lender, files } }: Props) {
+export function ReuseForm({ uploadUrl, named, offer: { slot, lender, files, isCorrection } }: Props) {
   const messages = reuseMessages[usePageContext().language];
   const paper = messages.papers[slot];
   return (
-    <form method="post" action={routes.nominationFiles(nomination.id)}>
+    <form method="post" action={uploadUrl}>
       <CsrfField />
       <input type="hidden" name="reuse" value={slot} />
       <input type="hidden" name="lender" value={lender.id} />
       <input type="hidden" name="paper" value={identifyPaper(files, slot)} />
-      <p class="hint">{messages.ask(paper, labelNominee(lender.nominee), labelNominee(nomination.nominee))}</p>
+      <p class="hint">{messages.ask(isCorrection ? messages.another(paper) : paper, labelNominee(lender.nominee), named)}</p>
       <div class="file-acts">
         {files.map(({ id }, index) => (
           <a href={routes.nominationFile(lender.id, id)} target="_blank">
@@ -31,7 +35,7 @@ export function ReuseForm({ nomination, offer: { slot, lender, files } }: Props)
           </a>
         ))}
       </div>
-      <Button kind="secondary">{messages.act(paper)}</Button>
+      <Button kind="secondary">{isCorrection ? messages.replace(paper) : messages.act(paper)}</Button>
     </form>
   );
 }

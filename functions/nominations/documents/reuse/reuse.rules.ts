@@ -1,24 +1,28 @@
 /*
- * One letter and one set of minutes often name all of a unit's nominees. A dossier can therefore borrow them from one
- * that the unit has submitted, as file records of its own that point to the same scanned bytes.
+ * One letter and one set of minutes often name all of a unit's nominees. A dossier or a people list can therefore borrow
+ * them from a dossier that the unit has submitted, as file records of its own that point to the same scanned bytes.
  */
 
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { type AcceptedFile, type DossierFile, maxFilesPerDossier } from "#schemas/files/dossier.ts";
-import type { Actor } from "#schemas/nominations/event.ts";
+import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ReturnedPaper, ReusableSlot } from "#schemas/nominations/returned-paper.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { buildSlotEntries } from "../../dossier/checklist.rules.ts";
-import { currentFiles } from "../file-order.rules.ts";
-import { type NominationFilesUpdate, toFileEvent, type UnrecordedUpload } from "../files.rules.ts";
-import { insertIntoSlot } from "../pages/pages.rules.ts";
+import { toFileEvent, type UnrecordedUpload } from "../files.rules.ts";
+import { countInDossier } from "../pages/limits.rules.ts";
+import { clearRefusals } from "../pages/pages.rules.ts";
+import { asRemoved, pagesOf } from "../pages/unfinished.rules.ts";
 import { findReturnedPaper } from "./returned-papers.rules.ts";
 
 /** `files` includes the refused and removed ones. */
 type Dossier = { readonly nomination: Nomination; readonly files: readonly DossierFile[] };
 
-export type Borrower = Dossier & {
+export type Borrower = {
+  /** A dossier or a people list. */
+  readonly holder: Pick<Nomination, "award" | "head" | "id" | "ownerId" | "seasonId">;
+  readonly files: readonly DossierFile[];
   readonly pending: readonly UnrecordedUpload[];
   /** Those of its unit and season. */
   readonly returned: readonly ReturnedPaper[];
@@ -29,56 +33,69 @@ export type ReuseOffer = {
   readonly lender: Pick<Nomination, "id" | "nominee">;
   /** The whole paper, in reading order. */
   readonly files: readonly AcceptedFile[];
+  /** It would take the place of a paper that was returned. */
+  readonly isCorrection: boolean;
 };
 
-/** Whether the award takes the paper, and nothing has been sent or is awaited for it. */
-export function lacksPaper({ nomination, files, pending }: Borrower, slot: ReusableSlot): boolean {
-  const entry = buildSlotEntries(nomination, files).find((one) => one.slot === slot);
-  const isBeingChecked = pending.some((upload) => upload.slot === slot);
-  return entry !== undefined && !entry.filled && !entry.unfinished && entry.state !== "asked" && !isBeingChecked;
+/** Whether the award takes the paper, none is on its way, and the borrower has none or one that was returned. */
+export function needsPaper({ holder, files, pending, returned }: Borrower, slot: ReusableSlot): boolean {
+  const entry = buildSlotEntries(holder, files).find((one) => one.slot === slot);
+  const isAwaited = entry?.state === "asked" || pending.some((upload) => upload.slot === slot);
+  if (!entry || entry.unfinished || isAwaited) return false;
+  return !entry.filled || findReturnedPaper(returned, files, slot) !== undefined;
 }
 
-/** Returns the paper that a dossier may borrow from another. The page's button and its request both depend on this. */
+/** Returns the paper that may be borrowed from a dossier. The page's button and its request both depend on this. */
 export function findReuseOffer(borrower: Borrower, lender: Dossier, slot: ReusableSlot): ReuseOffer | undefined {
-  if (!lacksPaper(borrower, slot) || !mayLend(lender.nomination, borrower.nomination)) return undefined;
+  if (!needsPaper(borrower, slot) || !mayLend(lender.nomination, borrower.holder)) return undefined;
   if (findReturnedPaper(borrower.returned, lender.files, slot)) return undefined;
 
-  const files = currentFiles(lender.files).filter((file) => file.slot === slot);
+  const [files, own] = [pagesOf(lender.files, slot), pagesOf(borrower.files, slot)];
   // A generated letter names only its own nominee.
   const isUpload = files.length > 0 && files.every(({ confirmed }) => confirmed === undefined);
-  const wasRemoved = files.some(({ id }) => borrower.files.some((own) => own.id === id));
-  const fits = currentFiles(borrower.files).length + borrower.pending.length + files.length <= maxFilesPerDossier;
-  return isUpload && !wasRemoved && fits ? { slot, lender: lender.nomination, files } : undefined;
+  const wasRemoved = files.some(({ id }) => borrower.files.some((one) => one.id === id && one.removed));
+  const count = countInDossier(borrower.files) - own.length + borrower.pending.length + files.length;
+  if (!isUpload || wasRemoved || count > maxFilesPerDossier) return undefined;
+  return { slot, lender: lender.nomination, files, isCorrection: own.length > 0 };
 }
 
 /** A returned dossier does not lend, because its papers may be what is wrong with it. */
-const mayLend = ({ state, ownerId, seasonId }: Nomination, borrower: Nomination): boolean =>
-  state === "in-stage" && ownerId === borrower.ownerId && seasonId === borrower.seasonId;
+const mayLend = ({ state, ownerId, seasonId }: Nomination, holder: Borrower["holder"]): boolean =>
+  state === "in-stage" && ownerId === holder.ownerId && seasonId === holder.seasonId;
 
 /** Identifies the paper that a form offered. The lender may have been corrected since. */
 export const identifyPaper = (files: readonly DossierFile[], slot: Slot): string =>
-  currentFiles(files)
-    .filter((file) => file.slot === slot)
+  pagesOf(files, slot)
     .map(({ id }) => id)
     .join(" ");
 
-/** Builds the update that copies an offered paper into a dossier. */
-export function copyPaper(
-  { nomination, files: ownFiles }: Dossier,
-  offer: ReuseOffer,
-  { actor, at }: { readonly actor: Actor; readonly at: Instant },
-): NominationFilesUpdate {
+export type PaperCopy = { readonly files: readonly DossierFile[]; readonly events: readonly EventContent[] };
+
+/** Returns the records that put an offered paper in place of the borrower's, and a dossier's events for them. */
+export function copyPaper({ holder, files }: Borrower, offer: ReuseOffer, at: Instant): PaperCopy {
+  const own = pagesOf(files, offer.slot);
+  const findOwn = ({ id }: AcceptedFile) => own.find((page) => page.id === id);
+  const dropped = own.filter(({ id }) => !offer.files.some((page) => page.id === id));
+
   // `batch` holds the time of the upload, by which the copy would count as sent before a deadline.
-  const copies = offer.files.map(({ batch: _batch, ...file }, index): DossierFile => ({
-    ...file,
-    nominationId: nomination.id,
-    receivedAt: at,
+  const pages = offer.files.map(({ batch: _batch, ...file }, index): AcceptedFile => ({
+    // A page that both versions share keeps its record, which earlier events have hashed.
+    ...(findOwn(file) ?? { ...file, nominationId: holder.id, receivedAt: at }),
+    turned: file.turned,
     position: index + 1,
   }));
+  const turned = pages.filter((page) => findOwn(page) && findOwn(page)?.turned !== page.turned);
+
+  const toEvent = (kind: "file-removed" | "file-turned", { id, slot, name }: AcceptedFile): EventContent => ({
+    kind,
+    facts: { slot, name, file: id },
+  });
   return {
-    after: { ...nomination, updatedAt: at },
-    // Like an upload, the first page clears the slot's refusals.
-    files: copies.flatMap((copy, index) => (index === 0 ? insertIntoSlot(ownFiles, copy) : [copy])),
-    events: copies.map((copy) => ({ ...toFileEvent(copy), at, actor })),
+    files: [...pages.slice(0, 1).flatMap((page) => clearRefusals(files, page)), ...dropped.map(asRemoved), ...pages],
+    events: [
+      ...dropped.map((page) => toEvent("file-removed", page)),
+      ...turned.map((page) => toEvent("file-turned", page)),
+      ...pages.filter((page) => !findOwn(page)).map(toFileEvent),
+    ],
   };
 }

@@ -20,4 +20,4 @@ export function groupPapersOfOneFile(files: readonly DossierFile[]): Slot[][] {
 }
 
 /** A copy from another dossier or from a people list keeps the key under which its lender stored the bytes. */
-const isBorrowed = ({ key, nominationId }: AcceptedFile): boolean => !key.split("/").includes(nominationId);
+export const isBorrowed = ({ key, nominationId }: AcceptedFile): boolean => !key.split("/").includes(nominationId);

@@ -7,6 +7,7 @@ import { returnPartTitle } from "../../review/review.rules.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { resubmissionMessages } from "./resubmission.messages.ts";
 import type { DossierChange, LineEdit, Resubmission } from "./resubmission.rules.ts";
+import type { AcceptedFile } from "#schemas/files/dossier.ts";
 
 type Props = {
   readonly resubmission: Resubmission | undefined;
@@ -85,6 +86,13 @@ function Change({ change, at }: Pick<Props, "at"> & { readonly change: DossierCh
         ))}
       </>
     );
+  if (change.kind === "turns")
+    return (
+      <>
+        <p class="did">{messages.files.turned}</p>
+        <FileLinks files={change.turned} at={at} />
+      </>
+    );
   const { added, removed } = change;
   const withAdded = removed.length > 0 ? "replaced" : "added";
   const withoutAdded = removed.length > 0 ? "removed" : "reordered";
@@ -97,16 +105,22 @@ function Change({ change, at }: Pick<Props, "at"> & { readonly change: DossierCh
           <del>{name}</del>
         </p>
       ))}
-      {added.map(({ id, name }) => (
-        <p class="action">
-          <a href={`${at}/${id}`} target="_blank">
-            {name}
-          </a>
-        </p>
-      ))}
+      <FileLinks files={added} at={at} />
     </>
   );
 }
+
+const FileLinks = ({ files, at }: Pick<Props, "at"> & { readonly files: readonly AcceptedFile[] }) => (
+  <>
+    {files.map(({ id, name }) => (
+      <p class="action">
+        <a href={`${at}/${id}`} target="_blank">
+          {name}
+        </a>
+      </p>
+    ))}
+  </>
+);
 
 const contextWords = 8;
 

@@ -30,7 +30,8 @@ export type DossierChange =
       readonly kind: "files";
       readonly added: readonly AcceptedFile[];
       readonly removed: readonly AcceptedFile[];
-    };
+    }
+  | { readonly kind: "turns"; readonly turned: readonly AcceptedFile[] };
 
 /** A document, or the typed text if `slot` is undefined, that was asked about or changed. */
 export type RevisedPart = {
@@ -107,9 +108,15 @@ export function compareVersions(
 /** Compares by content, so that the same file sent again is no change. */
 function compareFiles(before: readonly AcceptedFile[], after: readonly AcceptedFile[]): readonly DossierChange[] {
   const [old, fresh] = [before.map(({ sha256 }) => sha256), after.map(({ sha256 }) => sha256)];
-  if (old.join() === fresh.join()) return [];
+  const turned = after.filter((file) => {
+    const earlier = before.filter(({ sha256 }) => sha256 === file.sha256);
+    return earlier.length > 0 && earlier.every((one) => one.turned !== file.turned);
+  });
+  const turns = turned.length > 0 ? [{ kind: "turns", turned } as const] : [];
+  if (old.join() === fresh.join()) return turns;
+
   const added = after.filter(({ sha256 }) => !old.includes(sha256));
-  return [{ kind: "files", added, removed: before.filter(({ sha256 }) => !fresh.includes(sha256)) }];
+  return [{ kind: "files", added, removed: before.filter(({ sha256 }) => !fresh.includes(sha256)) }, ...turns];
 }
 
 const listScores = ({ scores = [] }: DossierContent): string =>

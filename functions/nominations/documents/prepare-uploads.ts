@@ -1,11 +1,9 @@
-import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
-import { CollectFilesPage, type UploadPageInfo } from "./collect-files.page.tsx";
-import { uploadReturnQuery, findJustReceived } from "./files.rules.ts";
+import { uploadReturnQuery, findJustReceived, findRemoval } from "./files.rules.ts";
 import { remainingSlotCapacity } from "./pages/limits.rules.ts";
 import { loadUploadStatus } from "./pending/pending-uploads.ts";
 import { findOpenSlot } from "./rows.rules.ts";
@@ -20,19 +18,6 @@ type UploadTarget = {
   readonly slots: readonly SlotEntry[];
 };
 
-export async function showUploadPage(
-  deps: Pick<Deps, "files" | "publicUrl" | "uploadInbox">,
-  { pageContext, query }: SignedInRequest,
-  { pageInfo, ...target }: Omit<UploadTarget, "returnPath"> & { readonly pageInfo: UploadPageInfo },
-): Promise<Reply> {
-  return htmlReply(pageContext, CollectFilesPage, {
-    ...(await prepareUploads(deps, { pageContext, query }, { ...target, returnPath: pageInfo.uploadUrl })),
-    pageInfo,
-    slots: target.slots,
-    removed: query.get("said") === "removed",
-  });
-}
-
 /** Signs a page's upload forms, and makes it poll while an upload is being checked. */
 export async function prepareUploads(
   deps: Pick<Deps, "files" | "publicUrl" | "uploadInbox">,
@@ -44,6 +29,7 @@ export async function prepareUploads(
   return {
     uploadStatus: await loadUploadStatus(deps, request, { ownerId, files, isOpen: true }),
     received: findJustReceived(query, files),
+    removal: findRemoval(query, files),
     isRenewal: query.has("renew"),
     openSlot: findOpenSlot(query, target.slots),
     forms: await signUploadForms(deps, target, query.get("replace")),
