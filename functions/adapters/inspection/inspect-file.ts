@@ -126,6 +126,8 @@ const unsupportedSignatures: readonly (readonly [RegExp, string])[] = [
   [/^(II\*\0|MM\0\*)/, "tiff"],
   [/^BM[^]{4}\0\0\0\0/, "bmp"],
   [/^\{\\rtf/, "rtf"],
+  // What Word saves as a web page in one file.
+  [/^MIME-Version:[^]*multipart\/related/i, "mhtml"],
   [/^Rar!\x1a\x07/, "rar"],
   [/^7z\xbc\xaf\x27\x1c/, "7z"],
   [/^\x1f\x8b/, "gzip"],
@@ -135,7 +137,7 @@ const unsupportedSignatures: readonly (readonly [RegExp, string])[] = [
 
 const markupSignatures: readonly (readonly [RegExp, string])[] = [
   [/<svg[\s>]/i, "svg"],
-  [/<(!doctype\s+html|html|head|body|script)[\s>]/i, "html"],
+  [/<(!doctype\s+html|html|head|meta|body|script)[\s>]/i, "html"],
   [/^<\?xml/i, "xml"],
 ];
 

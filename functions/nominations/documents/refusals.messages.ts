@@ -7,7 +7,7 @@ import type { Language } from "#schemas/primitives.ts";
 type FileRefusalText = { readonly why: string; readonly next: string };
 type SignatureReason = "changed-after-signing" | "unreadable-signature";
 type Reasons = Readonly<
-  Record<FileRefusalReason | SignatureReason | "too-many-files" | "dossier-full" | "not-a-scan", FileRefusalText>
+  Record<FileRefusalReason | SignatureReason | "too-many-files" | "dossier-full" | "not-a-scan" | "web-page", FileRefusalText>
 >;
 
 const reasons = defineMessages<Reasons>({
@@ -20,6 +20,10 @@ const reasons = defineMessages<Reasons>({
     "unknown-type": {
       why: "Hệ thống không nhận loại tệp này.",
       next: "Gửi tệp PDF, Word (.docx, .doc) hoặc ảnh chụp (JPG, PNG).",
+    },
+    "web-page": {
+      why: "Tệp này là một trang web, dù Word mở được nó.",
+      next: "Mở tệp bằng Word, chọn Lưu thành, chọn loại Word Document (.docx) hoặc PDF, rồi gửi tệp mới đó.",
     },
     "type-mismatch": {
       why: "Đuôi tên tệp không khớp với nội dung tệp.",
@@ -119,6 +123,10 @@ const reasons = defineMessages<Reasons>({
     "unknown-type": {
       why: "This type of file is not accepted.",
       next: "Send a PDF, a Word file (.docx, .doc) or a photograph (JPG, PNG).",
+    },
+    "web-page": {
+      why: "This file is a web page, although Word can open it.",
+      next: "Open it in Word, choose Save As with the type Word Document (.docx) or PDF, and send the new file.",
     },
     "type-mismatch": {
       why: "The file’s content does not match its extension.",
@@ -261,6 +269,8 @@ export function describeFileRefusal(
   details: readonly string[] = [],
 ): FileRefusalText {
   const catalog = reasons[language];
+  if (details.some((detail) => detail === "html" || detail === "mhtml")) return catalog["web-page"];
+
   const cause = details.some((detail) => fetchingFields.has(detail)) ? "external-link" : code;
   const { why, next } = isReason(cause, catalog) ? catalog[cause] : catalog.damaged;
   const names: Readonly<Record<string, string>> = detailNames[language];

@@ -83,6 +83,8 @@ function weighSpelling(word: string, font: LegacyFont): number {
   // Any ASCII letter can stand in, because only the word's other letters are weighed.
   const masked = word.replaceAll(inconclusiveLetters, "u");
   if (neutralWord.test(masked)) return 0;
+  // Decoded, it would be "Ơng", "ễng" or "ụng", which are spelled well but are no words.
+  if (/^ông$/iu.test(word)) return -1;
 
   const decoded = wordDecoders[font](word);
   const hasInnerCapital = /\p{Ll}\p{Lu}/u.test(word);

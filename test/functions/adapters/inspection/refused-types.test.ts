@@ -21,6 +21,12 @@ describe("file type detection by content", () => {
   it.each([
     ["an empty file", "", mediaTypes.pdf, refused("empty")],
     ["HTML named .pdf", html, mediaTypes.pdf, refused("type-mismatch", "html")],
+    [
+      "a web page in one file, named .doc",
+      Buffer.from('MIME-Version: 1.0\r\nContent-Type: multipart/related; boundary="a"\r\n\r\n--a\r\n'),
+      mediaTypes.doc,
+      refused("type-mismatch", "mhtml"),
+    ],
     ["HTML declared as HTML", html, "text/html", refused("unknown-type", "html")],
     ["SVG", svg, "image/svg+xml", refused("unknown-type", "svg")],
     ["SVG named .png", svg, mediaTypes.png, refused("type-mismatch", "svg")],

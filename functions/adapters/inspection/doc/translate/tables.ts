@@ -69,10 +69,14 @@ function addParagraph(table: OpenTable, paragraph: Paragraph, isNested: boolean)
     table.blocks = [];
   }
   if (endsRow) {
-    table.rows.push({ cells: table.cells, modifiers, isDeleted: isMarkDeleted });
+    // LibreOffice also marks a row's end as deleted if a deletion follows it. A deleted row keeps no text.
+    const isDeleted = isMarkDeleted && !table.cells.flat().some(hasRun);
+    table.rows.push({ cells: table.cells, modifiers, isDeleted });
     table.cells = [];
   }
 }
+
+const hasRun = ({ name, children }: WordElement): boolean => name === "r" || children.some(hasRun);
 
 /** A row without an end keeps its text. */
 function listRows({ rows, cells, blocks }: OpenTable): Row[] {

@@ -188,7 +188,7 @@ describe("what the author of a Word 97–2003 file deleted or hid", () => {
         styles: [makeStyle({}), hiding(3)],
       },
     ],
-    ["a deleted row", { body: [cell(secret), rowEnd([0, 900], { characters: deleted })] }],
+    ["a deleted row", { body: [formatted(secret, deleted), cell(""), rowEnd([0, 900], { characters: deleted })] }],
     ["text that a fast save removed", { leftovers: secret }],
     ["text that a fast save hid", { body: [{ text: secret, fastSave: 0x1_b8 }] }],
     ["text that a fast save marked as deleted", { body: [{ text: secret, fastSave: 1 }], fastSaveLists: [deleted] }],
