@@ -10,6 +10,8 @@ export const JoinRequest = z.object({
   name: z.string(),
   position: z.string(),
   phone: z.string(),
+  /** The unit of the applicant's earlier request that this one corrects, or `none`. Absent if she was not asked. */
+  corrects: z.string().optional(),
 });
 export type JoinRequest = z.infer<typeof JoinRequest>;
 

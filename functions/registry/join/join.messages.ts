@@ -5,6 +5,9 @@ export const joinMessages = defineMessages({
   vi: {
     title: "Hợp tác xã của tôi chưa có trong danh sách",
     lead: "Điền trang này một lần. Liên minh hợp tác xã tỉnh xác nhận, thường trong ba ngày làm việc. Trong lúc chờ, ông/bà soạn hồ sơ khen thưởng được ngay.",
+    corrects: "Đơn này dùng để",
+    correctsUnit: (unit: string) => `Sửa đơn đã gửi cho ${unit}`,
+    correctsNone: "Đăng ký thêm một hợp tác xã khác, giữ nguyên đơn đã gửi",
     aboutUnit: "Về hợp tác xã",
     unit: "Tên hợp tác xã",
     unitHint:
@@ -38,6 +41,9 @@ export const joinMessages = defineMessages({
   en: {
     title: "My cooperative is not listed",
     lead: "Fill this in once. Your provincial alliance confirms it, usually within three working days. Meanwhile you can begin your nomination.",
+    corrects: "This request is to",
+    correctsUnit: (unit) => `Correct the one sent for ${unit}`,
+    correctsNone: "Add another cooperative, and keep what I have sent",
     aboutUnit: "The cooperative",
     unit: "Name of the cooperative",
     unitHint:

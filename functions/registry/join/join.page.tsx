@@ -7,10 +7,10 @@ import { routes } from "#schemas/routes/routes.ts";
 import { joinMessages } from "./join.messages.ts";
 import type { joinForm } from "./join.rules.ts";
 
-type Props = { readonly form: StateOf<typeof joinForm> };
+type Props = { readonly form: StateOf<typeof joinForm>; readonly hasRequested?: boolean };
 
 /** Renders the join request form, which asks for the cooperative's and the applicant's details. */
-export function JoinPage({ form }: Props) {
+export function JoinPage({ form, hasRequested = false }: Props) {
   const { language } = usePageContext();
   const messages = joinMessages[language];
   return (
@@ -18,6 +18,7 @@ export function JoinPage({ form }: Props) {
       <FormProblems form={form} />
       <PageHead title={messages.title} lead={messages.lead} />
       <form method="post" action={routes.join()}>
+        {hasRequested && <FormFields form={form} names={["corrects"]} />}
         <h2>{messages.aboutUnit}</h2>
         <FormFields form={form} names={["unit", "registrationNumber", "province", "place"]} />
         <h2>{messages.aboutYou}</h2>

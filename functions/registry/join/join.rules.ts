@@ -7,6 +7,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { registrationNumberField } from "../organisations/registration-number-field.rules.ts";
 import { joinMessages } from "./join.messages.ts";
+import { matchUnits } from "../organisations/duplicate-unit.rules.ts";
 
 /** Paths of the join request form and of the page for entering its verification code. */
 export const joinPaths = { form: routes.join(), code: routes.joinCode() } as const;
@@ -31,11 +32,23 @@ const anyPhone = ({ control, read }: FieldDefinition<string>): FieldDefinition<s
   },
 });
 
-/** The form by which a cooperative asks to join. */
-export function joinForm(language: Language, provinces: readonly string[]) {
+/** The answer that a request corrects no earlier one. */
+const correctsNone = "none";
+
+/** The form by which a cooperative asks to join. `requested` are the units of a signed-in applicant's requests. */
+export function joinForm(language: Language, provinces: readonly string[], requested: readonly Organisation[] = []) {
   const messages = joinMessages[language];
   const { errors } = messages;
   return defineForm(language, {
+    corrects: field.optional(
+      field.choice({
+        label: messages.corrects,
+        options: [
+          ...requested.map(({ id, name }) => ({ value: id, label: messages.correctsUnit(name) })),
+          { value: correctsNone, label: messages.correctsNone },
+        ],
+      }),
+    ),
     unit: field.name({
       ...plainName,
       label: messages.unit,
@@ -100,6 +113,7 @@ export function joinForm(language: Language, provinces: readonly string[]) {
 
 export const toJoinRequest = ({
   email: _email,
+  corrects,
   registrationNumber = "",
   place = "",
   phone = "",
@@ -109,7 +123,22 @@ export const toJoinRequest = ({
   registrationNumber,
   place,
   phone,
+  ...(corrects !== undefined && { corrects }),
 });
+
+/**
+ * Finds the applicant's earlier request that a new one takes the place of. One that still waits is replaced only on her
+ * word, or by a request for the same cooperative, because she may keep the books of several.
+ */
+export function findReplacedRequest(
+  requested: readonly Organisation[],
+  { corrects, unit: name, registrationNumber }: JoinRequest,
+): Organisation | undefined {
+  const named = requested.find(({ id }) => id === corrects);
+  const same = requested.find((unit) => matchUnits(unit, { name, registrationNumber }) !== undefined);
+  const refused = requested.find(({ joining }) => joining?.answer?.given === "refused");
+  return named ?? same ?? (corrects === correctsNone ? undefined : refused);
+}
 
 /** Infers an organisation's kind (credit fund, union or cooperative) from the start of its Vietnamese name. */
 export function inferOrganisationKind(name: string): Organisation["kind"] {

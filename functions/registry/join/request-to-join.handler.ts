@@ -33,18 +33,19 @@ const dependencies = [
  * submits the request. The response does not reveal whether the address or the cooperative is already known.
  */
 export async function requestToJoin(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
-  const { pageContext, method, form } = request;
+  const { pageContext, method, form, query } = request;
+  const requested = await loadRequestedUnits(deps, pageContext.viewer);
   const reply = await serveForm(request, {
-    form: joinForm(pageContext.language, await listJoinableProvinces(deps, pageContext)),
+    form: joinForm(pageContext.language, await listJoinableProvinces(deps, pageContext), requested),
     defaults:
       method === "GET"
         ? {
             province: pageContext.ownAlliance?.province,
-            ...(await loadPrefilledForm(deps, pageContext.viewer)),
+            ...prefillForm(pageContext.viewer, requested.find(({ id }) => id === query.get("unit")) ?? requested[0]),
           }
         : undefined,
     isGoingBack: form.has("change"),
-    render: (state) => JoinPage({ form: state }),
+    render: (state) => JoinPage({ form: state, hasRequested: requested.length > 0 }),
     save: async (values, posted) => {
       const { email } = values;
       const joining = toJoinRequest(values);
@@ -67,19 +68,21 @@ export async function requestToJoin(deps: DepsFrom<typeof dependencies>, request
   return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
 }
 
+async function loadRequestedUnits({ registry }: Pick<Deps, "registry">, viewer: Viewer | undefined): Promise<Organisation[]> {
+  if (!viewer) return [];
+  const ids = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
+  return (await registry.findOrganisations(ids)).filter((unit) => !isListedOrganisation(unit));
+}
+
 /** Prefills the form from a signed-in person's earlier request, so that they can correct and resend it. */
-async function loadPrefilledForm(
-  { registry }: Pick<Deps, "registry">,
-  viewer: Viewer | undefined,
-): Promise<FieldInput> {
+function prefillForm(viewer: Viewer | undefined, unit: Organisation | undefined): FieldInput {
   if (!viewer) return {};
   const { name, email } = viewer.person;
-  const ids = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
-  const unit = (await registry.findOrganisations(ids)).find((entry) => !isListedOrganisation(entry));
   return { name, email, ...(unit && toJoinForm(unit)) };
 }
 
-const toJoinForm = ({ name, registrationNumber, province, place, joining }: Organisation) => ({
+const toJoinForm = ({ id, name, registrationNumber, province, place, joining }: Organisation) => ({
+  corrects: id,
   unit: name,
   registrationNumber: registrationNumber ?? "",
   province,

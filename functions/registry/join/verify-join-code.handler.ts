@@ -22,7 +22,7 @@ import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { buildJoinApprovalMails, loadJoinRecord } from "./join-approval.ts";
 import { joinMessages } from "./join.messages.ts";
 import { JoinPage } from "./join.page.tsx";
-import { joinPaths, inferOrganisationKind, maxJoinRequestsPerHour, joinForm } from "./join.rules.ts";
+import { findReplacedRequest, joinPaths, inferOrganisationKind, maxJoinRequestsPerHour, joinForm } from "./join.rules.ts";
 import { listJoinableProvinces } from "./joinable-provinces.ts";
 
 const dependencies = [
@@ -96,7 +96,7 @@ async function showProvinceBusy(
 }
 
 /**
- * Stores a join request, or updates the applicant's open one, and notifies the province's managers. Does nothing if the
+ * Stores a join request, or updates the applicant's earlier one, and notifies the province's managers. Does nothing if the
  * applicant is already an officer of that cooperative.
  */
 async function submitJoinRequest(
@@ -115,7 +115,7 @@ async function submitJoinRequest(
   );
   if (isAlreadyOfficer) return "accepted";
 
-  const existing = ownUnits.find((unit) => !isListedOrganisation(unit));
+  const existing = findReplacedRequest(ownUnits.filter((unit) => !isListedOrganisation(unit)), joinRequest);
   // Two requests with the same code derive the same id, so only one is stored.
   const unitId = existing?.id ?? `o-${deps.hasher(JSON.stringify([person.id, codeExpires])).slice(0, 16)}`;
   const unit = buildApplyingUnit(joinRequest, {

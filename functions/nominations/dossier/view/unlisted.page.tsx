@@ -16,13 +16,14 @@ export function UnlistedNotice({ unit }: Props) {
   if (!joining || isListedOrganisation(unit)) return null;
   const messages = unlistedMessages[pageContext.language];
   const { answer, at, due } = joining;
+  const formUrl = `${routes.join()}?unit=${unit.id}`;
   const day = (instant: string) => formatShortDate(toLocalDate(instant));
   return answer?.given === "refused" ? (
     <Notice kind="warning" title={messages.refused(name)}>
       <p>{messages.why(answer.by.name, answer.reason ?? "")}</p>
       <p>{messages.kept}</p>
       <p class="action">
-        <a href={routes.join()}>{messages.again}</a>
+        <a href={formUrl}>{messages.again}</a>
       </p>
     </Notice>
   ) : (
@@ -30,7 +31,7 @@ export function UnlistedNotice({ unit }: Props) {
       <p>{messages[isMissed(due, pageContext) ? "missed" : "who"](province, day(at), day(due))}</p>
       <p>{messages.meanwhile}</p>
       <p class="action">
-        <a href={routes.join()}>{messages.change}</a>
+        <a href={formUrl}>{messages.change}</a>
       </p>
     </Notice>
   );

@@ -291,6 +291,34 @@ describe("a cooperative that is not listed", () => {
     expect((await deps.registry.findOrganisation(unit.id))?.joining?.answer).toBeUndefined();
   });
 
+  it("keeps a waiting request beside one for another cooperative, unless the applicant corrects it", async () => {
+    const { person, unit } = await join();
+    const loadUnits = async () => {
+      const seats = await deps.registry.listSeatsByPerson(person, deps.clock.now().slice(0, 10));
+      const units = await deps.registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
+      return { seats, names: units.map(({ name }) => name).toSorted() };
+    };
+    deps.setNow("2022-10-10T05:00:00.000Z");
+    await join({ unit: "Hợp tác xã Sao Mai", registrationNumber: "5900 999 999" });
+    const { seats, names } = await loadUnits();
+    expect(names).toEqual(["Hợp tác xã Nam Yang", "Hợp tác xã Sao Mai"]);
+
+    deps.setNow("2022-10-10T07:00:00.000Z");
+    const viewer = { ...signedInAs("hoa"), seats };
+    const shown = await requestToJoin(deps, aSignedInRequest(viewer, { query: new URLSearchParams({ unit: unit.id }) }));
+    const form = fillServedForm(shown, { unit: "Hợp tác xã Nam Giang", registrationNumber: "", email: mai });
+    const { cookies = [] } = await requestToJoin(deps, aSignedInRequest(viewer, { method: "POST", form }));
+    await verifyJoinCode(
+      deps,
+      aPageRequest({
+        method: "POST",
+        cookies: Object.fromEntries(cookies.map(({ name, value }) => [name, value])),
+        form: new URLSearchParams({ code: lastCode() }),
+      }),
+    );
+    expect((await loadUnits()).names).toEqual(["Hợp tác xã Nam Giang", "Hợp tác xã Sao Mai"]);
+  });
+
   it("accepts a code that is pasted with the words around it", async () => {
     const browser = aBrowser();
     await browser.requestToJoin();
