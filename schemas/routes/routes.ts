@@ -60,6 +60,7 @@ export const routes = {
   factsLink: defineRoute("/facts/{link}"),
   factsFile: defineRoute("/facts/{link}/files/{file}"),
   health: defineRoute("/healthz"),
+  ownHelp: defineRoute("/help"),
   help: defineRoute("/help/{role}"),
   join: defineRoute("/join"),
   joinCode: defineRoute("/join/code"),

@@ -46,6 +46,7 @@ export const productPages = (stage: BrowserSeason): readonly ProductPage[] => {
   return [
     { name: "home", path: "/" },
     ...Object.entries(homeUsers).map(([role, as]) => ({ name: `home-${role}`, path: "/", as })),
+    { name: "help-own", path: "/help", as: administrator },
     { name: "help-officer", path: "/help/officer" },
     { name: "help-handout", path: "/help/handout" },
     { name: "help-administrator", path: "/help/administrator", as: administrator },

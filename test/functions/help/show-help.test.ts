@@ -8,11 +8,19 @@ import { signedInAs } from "#test/support/sample-registry.ts";
 
 const clock = { now: () => "2022-10-10T03:00:00.000Z" };
 
-const open = async (role: string, language: "en" | "vi" = "vi", reader = signedInAs("hoa")) => {
-  const request = aSignedInRequest(reader, { params: { role } });
+const open = async (role: string | undefined, language: "en" | "vi" = "vi", reader = signedInAs("hoa")) => {
+  const request = aSignedInRequest(reader, { params: role === undefined ? {} : { role } });
   const pageContext = { ...request.pageContext, language, helpLine: "024 0000 0000 (số mẫu)" };
   return parsePage(await showHelp({ clock }, { ...request, pageContext }));
 };
+
+it.each([
+  ["hoa", "officer"],
+  ["lan", "reviewer"],
+])("shows %s her own help at /help", async (name, role) => {
+  const [own, named] = await Promise.all([undefined, role].map((one) => open(one, "vi", signedInAs(name))));
+  expect(own?.text).toBe(named?.text);
+});
 
 const shortGuides = helpRoles.filter((role) => role !== "administrator" && role !== "province");
 
