@@ -10,6 +10,7 @@ import { reusePapers } from "./reuse.ts";
 import type { Move } from "./step.ts";
 import { uploadInHaste } from "./uploads.ts";
 import { walk } from "./walk.ts";
+import { cutUpload } from "./cut-uploads.ts";
 
 /** A driver throws a plain error when the product refuses it, which a disturbance may rightly cause. */
 export async function drive<Result>(play: Play, action: () => Promise<Result>) {
@@ -152,6 +153,16 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
     if (!(await browser.open(`/nominations/${id}`)).main.textContent.includes(reply))
       world.fail("texts are whole", "reply", `The history of ${id} lacks the reply of ${officer.email}`);
   };
+  const replacing = await browser.open(`/nominations/${id}/files?replace=minutes`);
+  await cutUpload(play, browser, replacing, async () => {
+    const { version = 0, dossierVersion } = world.records.find("nomination", id) ?? {};
+    const nonce = replacing.main.querySelector("[name=nonce]")?.getAttribute("value") ?? "";
+    const url = new URL(`/nominations/${id}/submit`, replacing.url);
+    world.tell(`submit the unfinished dossier → ${await browser.upload(url, new URLSearchParams({ nonce, seen: String(version) }))}`);
+    await play.settle();
+    if (world.records.find("nomination", id)?.dossierVersion !== dossierVersion)
+      world.fail("uploads are whole", "submit", `${id} was submitted with an unfinished paper`);
+  });
   const filesPage = world.traits.includes("scan-lag") && (await browser.open(`/nominations/${id}/files`));
   if (filesPage && (await uploadInHaste(play, browser, filesPage))) {
     await submit();

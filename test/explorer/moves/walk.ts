@@ -9,6 +9,7 @@ import { isDownload, isLeftOut, needsLink, withoutTokens } from "../world/routes
 import type { Play } from "./play.ts";
 import type { Intent } from "./step.ts";
 import { noteUpload, uploadInHaste } from "./uploads.ts";
+import { cutUpload } from "./cut-uploads.ts";
 
 const maxPages = 12;
 const maxAttempts = 5;
@@ -153,6 +154,7 @@ const reopen = async (browser: Browser, { path }: Page): Promise<Page> => ({
 
 /** A form that is refused while a file is being checked is sent again afterwards. */
 async function sendBesideUpload(play: Play, browser: Browser, page: Page, form: Form, intent: Intent) {
+  if (form.isUpload && (await cutUpload(play, browser, page))) return reopen(browser, page);
   const isHasty = !form.isUpload && (await uploadInHaste(play, browser, page));
   const next = await send(play, browser, form, intent);
   if (!isHasty) return next;

@@ -43,6 +43,7 @@ export type Invariant =
   | "a nominee counts once"
   | "doubtful papers are marked"
   | "uploads are kept"
+  | "uploads are whole"
   | "a signed paper can be filed"
   | "a timely press counts"
   | "texts are whole"
