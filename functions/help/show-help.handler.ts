@@ -20,7 +20,8 @@ export async function showHelp(
     return await htmlReply(pageContext, HandoutPage, { siteUrl: publicUrl, code: drawCode(publicUrl) });
   }
 
-  const helpRole = params.role === undefined ? helpRoleFor(pageContext) : helpRoles.find((role) => role === params.role);
+  const helpRole =
+    params.role === undefined ? helpRoleFor(pageContext) : helpRoles.find((role) => role === params.role);
   if (!helpRole) throw new NotFound("There is no help page for this role");
   return await htmlReply(pageContext, HelpPage, { helpRole, daysOf: (wait) => getAllowedDays(wait, clock.now()) });
 }

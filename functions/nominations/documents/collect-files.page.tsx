@@ -10,12 +10,12 @@ import { ChecklistCard, SlotRow } from "./checklist-row.page.tsx";
 import { filesMessages } from "./files.messages.ts";
 import type { Removal, UploadStatus } from "./files.rules.ts";
 import { PendingUploads } from "./pending/pending-uploads.page.tsx";
-import { getSlotRowState } from "./rows.rules.ts";
-import { RemovalNotice, SlotFiles } from "./slot-files.page.tsx";
-import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
 import { reuseMessages } from "./reuse/reuse.messages.ts";
 import { ReuseForm, ReuseRefusedNotice } from "./reuse/reuse.page.tsx";
 import type { ReuseOffer } from "./reuse/reuse.rules.ts";
+import { getSlotRowState } from "./rows.rules.ts";
+import { RemovalNotice, SlotFiles } from "./slot-files.page.tsx";
+import { type SlotUploadForm, SlotUploads } from "./slot-uploads.page.tsx";
 
 /** The headings and links of a people list's upload page. */
 type UploadPageInfo = {

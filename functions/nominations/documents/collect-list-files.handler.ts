@@ -1,26 +1,26 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, seeOther, type Reply } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { PeopleList } from "#schemas/nominations/people-list.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { loadLatestNominations } from "../dossier/season-nominations.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
 import { sharedDocumentSlots, takesFiles } from "../people-list/people-list.rules.ts";
 import { submitMessages } from "../submit/submit.messages.ts";
 import { noteRemoval } from "../submit/timely-attempt.rules.ts";
+import { CollectFilesPage } from "./collect-files.page.tsx";
 import { filesMessages } from "./files.messages.ts";
 import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
 import { discardUpload } from "./pending/pending-uploads.ts";
-import { loadReturnedPapers, loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
 import { prepareUploads } from "./prepare-uploads.ts";
-import { NotFound } from "#functions/platform/pure/errors.ts";
-import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import { loadLatestNominations } from "../dossier/season-nominations.ts";
-import { CollectFilesPage } from "./collect-files.page.tsx";
+import { loadReturnedPapers, loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
 import { loadReuseOffers } from "./reuse/load-reuse-offers.ts";
 import { reusePaperInList } from "./reuse/reuse-paper.ts";
 import type { Borrower, ReuseOffer } from "./reuse/reuse.rules.ts";
@@ -76,7 +76,11 @@ async function showFiles(
   const messages = filesMessages[language];
   const uploadUrl = routes.peopleListFiles(list.id);
   const slots = sharedDocumentSlots(list, files, await loadReturnsElsewhere(deps, list, files));
-  const uploads = await prepareUploads(deps, { pageContext, query }, { id: list.id, returnPath: uploadUrl, files, slots });
+  const uploads = await prepareUploads(
+    deps,
+    { pageContext, query },
+    { id: list.id, returnPath: uploadUrl, files, slots },
+  );
 
   return htmlReply(pageContext, CollectFilesPage, {
     ...uploads,
@@ -97,7 +101,10 @@ async function loadOffers(
   list: PeopleList,
   uploads: Pick<Borrower, "files" | "pending">,
 ): Promise<ReuseOffer[]> {
-  const [season, returned] = await Promise.all([deps.registry.findSeason(list.seasonId), loadReturnedPapers(deps, list)]);
+  const [season, returned] = await Promise.all([
+    deps.registry.findSeason(list.seasonId),
+    loadReturnedPapers(deps, list),
+  ]);
   if (!season) throw new NotFound(`Season ${list.seasonId} of list ${list.id} was not found`);
   const listed = await loadLatestNominations(deps, season, list.ownerId);
   return loadReuseOffers(deps, { ...uploads, holder: list, returned }, listed);

@@ -15,5 +15,7 @@ export function filesOfVersion(
 ): AcceptedFile[] {
   const accepted = files.filter((file) => file.state === "accepted");
   const submitted = fileIds.flatMap((id) => accepted.find((file) => file.id === id) ?? []);
-  return submitted.map((file) => (turns && turns[file.id] !== file.turned ? { ...file, turned: turns[file.id] } : file));
+  return submitted.map((file) =>
+    turns && turns[file.id] !== file.turned ? { ...file, turned: turns[file.id] } : file,
+  );
 }

@@ -1,13 +1,19 @@
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
+import { deriveFileId } from "#schemas/files/upload-key.ts";
 import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { NominationUpdate } from "../dossier/editing.rules.ts";
-import { insertIntoSlot, movePage, removePage, restorePage } from "./pages/pages.rules.ts";
-import { asRemoved, findUnfinishedPaper, finishPaper, pagesOf, type UnfinishedPaper } from "./pages/unfinished.rules.ts";
-import { remainingSlotCapacity } from "./pages/limits.rules.ts";
-import { deriveFileId } from "#schemas/files/upload-key.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import type { NominationUpdate } from "../dossier/editing.rules.ts";
+import { remainingSlotCapacity } from "./pages/limits.rules.ts";
+import { insertIntoSlot, movePage, removePage, restorePage } from "./pages/pages.rules.ts";
+import {
+  asRemoved,
+  findUnfinishedPaper,
+  finishPaper,
+  pagesOf,
+  type UnfinishedPaper,
+} from "./pages/unfinished.rules.ts";
 
 export type NominationFilesUpdate = NominationUpdate & { readonly files: readonly DossierFile[] };
 
@@ -75,7 +81,11 @@ export function parseBasicEdit(form: URLSearchParams, files: readonly DossierFil
 }
 
 /** The removal is hashed and cannot be undone, so the page comes back as a new record of the same bytes. */
-function restoreFile(files: readonly DossierFile[], file: DossierFile, { hasher, at }: EditContext): FileEdit | undefined {
+function restoreFile(
+  files: readonly DossierFile[],
+  file: DossierFile,
+  { hasher, at }: EditContext,
+): FileEdit | undefined {
   if (!isRestorable(files, file)) return undefined;
   const id = deriveFileId(hasher, { key: file.id, versionId: "restored" });
   if (files.some((other) => other.id === id)) return undefined;
@@ -90,7 +100,9 @@ function restoreFile(files: readonly DossierFile[], file: DossierFile, { hasher,
 function isRestorable(files: readonly DossierFile[], file: DossierFile): file is AcceptedFile {
   if (file.state !== "accepted" || !file.removed || file.held || file.confirmed) return false;
   const pages = pagesOf(files, file.slot);
-  const hasOtherInPlace = pages.some(({ confirmed, sha256, name }) => confirmed ?? (sha256 === file.sha256 && name === file.name));
+  const hasOtherInPlace = pages.some(
+    ({ confirmed, sha256, name }) => confirmed ?? (sha256 === file.sha256 && name === file.name),
+  );
   const hasRoom = pages.length < remainingSlotCapacity(files, file.slot, "all");
   return !hasOtherInPlace && hasRoom;
 }

@@ -7,7 +7,10 @@ import type { Language } from "#schemas/primitives.ts";
 type FileRefusalText = { readonly why: string; readonly next: string };
 type SignatureReason = "changed-after-signing" | "unreadable-signature";
 type Reasons = Readonly<
-  Record<FileRefusalReason | SignatureReason | "too-many-files" | "dossier-full" | "not-a-scan" | "web-page", FileRefusalText>
+  Record<
+    FileRefusalReason | SignatureReason | "too-many-files" | "dossier-full" | "not-a-scan" | "web-page",
+    FileRefusalText
+  >
 >;
 
 const reasons = defineMessages<Reasons>({

@@ -166,7 +166,13 @@ export function FileRefusalNotice({ file, takesFocus = false, ...props }: Refusa
   );
 }
 
-export function RemovalNotice({ removal, uploadUrl }: { readonly removal: Removal | undefined; readonly uploadUrl: string }) {
+export function RemovalNotice({
+  removal,
+  uploadUrl,
+}: {
+  readonly removal: Removal | undefined;
+  readonly uploadUrl: string;
+}) {
   const messages = filesMessages[usePageContext().language];
   if (!removal) return null;
   const { file } = removal;

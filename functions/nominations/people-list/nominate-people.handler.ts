@@ -12,6 +12,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { loadUnrecordedUploads, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
+import { loadReturnsElsewhere } from "../documents/reuse/load-returned-papers.ts";
 import { withListSubmitAttempts } from "../submit/list-submit-attempts.ts";
 import { loadPrintedLines } from "../submit/load-printed-lines.ts";
 import { backdateSubmitAttempt, buildSubmitAttempt, digestText } from "../submit/timely-attempt.rules.ts";
@@ -27,7 +28,6 @@ import {
 } from "./people-list.rules.ts";
 import { loadListJob, loadListMembers, processPeopleList, type PeopleListDeps } from "./process-people-list.ts";
 import { loadPeopleListObstacles, validatePeopleList } from "./validate-people-list.ts";
-import { loadReturnsElsewhere } from "../documents/reuse/load-returned-papers.ts";
 
 type PageDeps = PeopleListDeps & Pick<Deps, "uploadInbox">;
 

@@ -8,12 +8,14 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
+import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
+import { ReturnElsewhereNotice } from "../documents/reuse/reuse.page.tsx";
 import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
@@ -30,8 +32,6 @@ import { CertificateLinks } from "./certificate-links.page.tsx";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { bySheetMessages } from "./people-list.messages.ts";
 import { hasSentDocuments } from "./people-list.rules.ts";
-import { ReturnElsewhereNotice } from "../documents/reuse/reuse.page.tsx";
-import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
 
 type Props = {
   readonly list: PeopleList;
@@ -171,7 +171,6 @@ function CreatedNominationsPage(props: CreatedProps) {
         </Notice>
       )}
       {!isSubmitted && left > 0 && <PrintedLines lines={props.printedLines} owner={props.target.owner} />}
-      {left > 0 && props.returnsElsewhere?.map((cause) => <ReturnElsewhereNotice cause={cause} />)}
       {!isSubmitted && left > 0 && obstacles.length === 0 && <SubmitStep {...props} left={left} />}
       {isSubmitted && left > 0 && (
         <Notice kind="warning" title={messages.left(left)}>
@@ -236,7 +235,18 @@ function DiscardPage({ list, target, created, caption, obstacles = [] }: Created
   );
 }
 
-function SubmitStep({ papers, left, uploadStatus: { pending }, press }: CreatedProps & { readonly left: number }) {
+type SubmitProps = CreatedProps & { readonly left: number };
+
+const SubmitStep = (props: SubmitProps) => (
+  <>
+    {props.returnsElsewhere?.map((cause) => (
+      <ReturnElsewhereNotice cause={cause} />
+    ))}
+    <SubmitButton {...props} />
+  </>
+);
+
+function SubmitButton({ papers, left, uploadStatus: { pending }, press }: SubmitProps) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = bySheetMessages[language];

@@ -14,7 +14,10 @@ type DossierVersionInput = {
 };
 
 /** What a reader compares between two versions. */
-export type DossierContent = Pick<DossierVersion, "nomineeName" | "position" | TextField | "scores" | "fileIds" | "turns">;
+export type DossierContent = Pick<
+  DossierVersion,
+  "nomineeName" | "position" | TextField | "scores" | "fileIds" | "turns"
+>;
 
 export function toDossierContent(nomination: Nomination, files: readonly DossierFile[]): DossierContent {
   const { scoreSheet } = nomination;

@@ -5,9 +5,9 @@ import { Line, type Language } from "#schemas/primitives.ts";
 import type { JoinRequest } from "#schemas/registry/joining.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { matchUnits } from "../organisations/duplicate-unit.rules.ts";
 import { registrationNumberField } from "../organisations/registration-number-field.rules.ts";
 import { joinMessages } from "./join.messages.ts";
-import { matchUnits } from "../organisations/duplicate-unit.rules.ts";
 
 /** Paths of the join request form and of the page for entering its verification code. */
 export const joinPaths = { form: routes.join(), code: routes.joinCode() } as const;

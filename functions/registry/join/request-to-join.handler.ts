@@ -68,7 +68,10 @@ export async function requestToJoin(deps: DepsFrom<typeof dependencies>, request
   return method === "GET" ? withBrowserCookie(request, deps.random, reply) : reply;
 }
 
-async function loadRequestedUnits({ registry }: Pick<Deps, "registry">, viewer: Viewer | undefined): Promise<Organisation[]> {
+async function loadRequestedUnits(
+  { registry }: Pick<Deps, "registry">,
+  viewer: Viewer | undefined,
+): Promise<Organisation[]> {
   if (!viewer) return [];
   const ids = viewer.seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
   return (await registry.findOrganisations(ids)).filter((unit) => !isListedOrganisation(unit));

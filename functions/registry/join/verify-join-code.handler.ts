@@ -22,7 +22,13 @@ import { findOrBuildPerson } from "../people/find-or-build-person.ts";
 import { buildJoinApprovalMails, loadJoinRecord } from "./join-approval.ts";
 import { joinMessages } from "./join.messages.ts";
 import { JoinPage } from "./join.page.tsx";
-import { findReplacedRequest, joinPaths, inferOrganisationKind, maxJoinRequestsPerHour, joinForm } from "./join.rules.ts";
+import {
+  findReplacedRequest,
+  joinPaths,
+  inferOrganisationKind,
+  maxJoinRequestsPerHour,
+  joinForm,
+} from "./join.rules.ts";
 import { listJoinableProvinces } from "./joinable-provinces.ts";
 
 const dependencies = [
@@ -115,7 +121,10 @@ async function submitJoinRequest(
   );
   if (isAlreadyOfficer) return "accepted";
 
-  const existing = findReplacedRequest(ownUnits.filter((unit) => !isListedOrganisation(unit)), joinRequest);
+  const existing = findReplacedRequest(
+    ownUnits.filter((unit) => !isListedOrganisation(unit)),
+    joinRequest,
+  );
   // Two requests with the same code derive the same id, so only one is stored.
   const unitId = existing?.id ?? `o-${deps.hasher(JSON.stringify([person.id, codeExpires])).slice(0, 16)}`;
   const unit = buildApplyingUnit(joinRequest, {

@@ -4,13 +4,13 @@ import {
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { hasOnlyMeritLine } from "#functions/nominations/achievement-report/merit.rules.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
+import { isBorrowed } from "#functions/nominations/documents/reuse/same-file.rules.ts";
 import { getSlotRowState, type RowState } from "#functions/nominations/documents/rows.rules.ts";
 import { findDossierGaps, isOpenPoint, type SlotEntry } from "#functions/nominations/dossier/checklist.rules.ts";
 import { listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
 import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
-import { isBorrowed } from "#functions/nominations/documents/reuse/same-file.rules.ts";
 
 type DraftView = NominationView & { readonly uploadStatus: UploadStatus };
 

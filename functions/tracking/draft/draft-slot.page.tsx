@@ -18,10 +18,10 @@ import { isGeneratedSlot, type Slot, slots } from "#schemas/catalogue/documents/
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
 import { draftMessages } from "./draft.messages.ts";
-import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 
 export type DraftDocumentsProps = NominationView & {
   readonly forms: readonly SlotUploadForm[];

@@ -4,9 +4,9 @@ import { detailFieldUrl } from "#functions/nominations/achievement-report/parts.
 import { writingMessages } from "#functions/nominations/achievement-report/writing.messages.ts";
 import { ChecklistCard, ChecklistRow, RowGroup } from "#functions/nominations/documents/checklist-row.page.tsx";
 import type { Removal } from "#functions/nominations/documents/files.rules.ts";
-import { RemovalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
 import { OneFileNotice, ReuseRefusedNotice } from "#functions/nominations/documents/reuse/reuse.page.tsx";
+import { RemovalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
 import { countMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";

@@ -1,8 +1,8 @@
 import { editMeritForm } from "#functions/nominations/achievement-report/part-form.rules.ts";
 import { serializeStoredPart } from "#functions/nominations/achievement-report/stored-part.rules.ts";
+import { prepareUploads } from "#functions/nominations/documents/prepare-uploads.ts";
 import { loadReturnedPapers } from "#functions/nominations/documents/reuse/load-returned-papers.ts";
 import { loadReuseOffers } from "#functions/nominations/documents/reuse/load-reuse-offers.ts";
-import { prepareUploads } from "#functions/nominations/documents/prepare-uploads.ts";
 import {
   loadLatestNominations,
   loadOtherDossiers,

@@ -1,3 +1,4 @@
+import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { Bar } from "#functions/platform/components/bar.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -6,7 +7,6 @@ import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import type { NominationView } from "../status.rules.ts";
 import { draftMessages } from "./draft.messages.ts";
 import { submitFormId } from "./text-rows.page.tsx";
-import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 
 type Props = NominationView & {
   readonly count: { readonly ready: number; readonly total: number } | undefined;

@@ -42,7 +42,9 @@ export async function cutUpload(play: Play, browser: Browser, page: Page, tryToC
     await world.finishScans();
     return browser.open(page.path);
   };
-  const fail = (problem: string) => world.fail("uploads are whole", page.route, `${page.path} ${problem}`);
+  const fail = (problem: string) => {
+    world.fail("uploads are whole", page.route, `${page.path} ${problem}`);
+  };
 
   await world.finishScans();
   const before = listPages(await browser.open(page.path));
@@ -52,7 +54,7 @@ export async function cutUpload(play: Play, browser: Browser, page: Page, tryToC
   if (!notice?.closest(".notice")?.textContent.includes(`còn thiếu ${3 - arrived} tệp`))
     fail(`does not count the files that are missing after ${arrived} of 3`);
   // A form that swaps one faulty page does so at once.
-  const swapsPage = /\/replace\/f-/.test(findKey(form));
+  const swapsPage = findKey(form).includes("/replace/f-");
   if (!swapsPage && before.some((name) => !listPages(cut).includes(name))) fail("lost an old page in a cut upload");
   await tryToClose?.();
 

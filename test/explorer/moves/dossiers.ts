@@ -5,12 +5,12 @@ import { type Nomination } from "#schemas/nominations/nomination.ts";
 import { byId } from "../chooser.ts";
 import { describePerson, findPerson, currentRoles } from "../world/directory.ts";
 import { type World } from "../world/world.ts";
+import { cutUpload } from "./cut-uploads.ts";
 import type { Play } from "./play.ts";
 import { reusePapers } from "./reuse.ts";
 import type { Move } from "./step.ts";
 import { uploadInHaste } from "./uploads.ts";
 import { walk } from "./walk.ts";
-import { cutUpload } from "./cut-uploads.ts";
 
 /** A driver throws a plain error when the product refuses it, which a disturbance may rightly cause. */
 export async function drive<Result>(play: Play, action: () => Promise<Result>) {
@@ -158,7 +158,9 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
     const { version = 0, dossierVersion } = world.records.find("nomination", id) ?? {};
     const nonce = replacing.main.querySelector("[name=nonce]")?.getAttribute("value") ?? "";
     const url = new URL(`/nominations/${id}/submit`, replacing.url);
-    world.tell(`submit the unfinished dossier → ${await browser.upload(url, new URLSearchParams({ nonce, seen: String(version) }))}`);
+    world.tell(
+      `submit the unfinished dossier → ${await browser.upload(url, new URLSearchParams({ nonce, seen: String(version) }))}`,
+    );
     await play.settle();
     if (world.records.find("nomination", id)?.dossierVersion !== dossierVersion)
       world.fail("uploads are whole", "submit", `${id} was submitted with an unfinished paper`);

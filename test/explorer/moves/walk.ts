@@ -6,10 +6,10 @@ import { pressAndCutOff } from "../invariants/whole-acts.ts";
 import { listWaiting } from "../plan/waiting.ts";
 import type { Browser } from "../world/browser.ts";
 import { isDownload, isLeftOut, needsLink, withoutTokens } from "../world/routes.ts";
+import { cutUpload } from "./cut-uploads.ts";
 import type { Play } from "./play.ts";
 import type { Intent } from "./step.ts";
 import { noteUpload, uploadInHaste } from "./uploads.ts";
-import { cutUpload } from "./cut-uploads.ts";
 
 const maxPages = 12;
 const maxAttempts = 5;

@@ -56,9 +56,10 @@ function isOfDiscardedVersion(accepted: readonly AcceptedFile[], file: AcceptedF
   if (siblings.some(({ held, removed }) => held && removed)) return true;
   if (siblings.some(({ removed }) => !removed)) return false;
 
-  const replacements = accepted.filter(
-    (other) => other.batch?.replacesAll && !isSameBatch(other, file) && !(other.held && other.removed),
-  );
+  // While a replacement is held, it supersedes only another one: the old version may yet be kept.
+  const supersedes = ({ batch, held, removed }: AcceptedFile) =>
+    batch?.replacesAll && (!held || (!removed && file.batch?.replacesAll));
+  const replacements = accepted.filter((other) => supersedes(other) && !isSameBatch(other, file));
   return replacements.some(
     (other) =>
       [file, ...siblings].some((page) => isEarlier(page, other)) &&

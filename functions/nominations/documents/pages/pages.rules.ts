@@ -1,6 +1,14 @@
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import { findPlaceInSentOrder, isObsolete, isSameBatch, mayComplete, wasSentBefore } from "./batches.rules.ts";
-import { asFinished, asRemoved, findUnfinishedPaper, finishIfWhole, heldPagesOf, isCounted, pagesOf } from "./unfinished.rules.ts";
+import {
+  asFinished,
+  asRemoved,
+  findUnfinishedPaper,
+  finishIfWhole,
+  heldPagesOf,
+  isCounted,
+  pagesOf,
+} from "./unfinished.rules.ts";
 
 /**
  * Returns the records to write when a checked file enters its slot. It becomes the last page, unless it replaces one or
@@ -40,7 +48,9 @@ function placePage(files: readonly DossierFile[], file: AcceptedFile, replaces?:
 
   const startsVersion = replaces === "all" && !held.some(isSibling) && !completesPaper(files, file);
   if (startsVersion) return startVersion(pages, held, file);
-  return held.length > 0 ? addPage(held, { ...file, held: true }) : addPage(pages, file);
+
+  const joinsHeld = held.some((page) => isSibling(page) || !wasSentBefore(file, page.batch?.sentAt));
+  return joinsHeld ? addPage(held, { ...file, held: true }) : addPage(pages, file);
 }
 
 /** Without script, and through the API, nobody says how many files follow, so the old pages cannot wait for them. */

@@ -1,11 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { NominationSummary } from "#schemas/nominations/nomination.ts";
 import { ReusableSlot } from "#schemas/nominations/returned-paper.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findReturnedPaper } from "./returned-papers.rules.ts";
 import { type Borrower, findReuseOffer, needsPaper, type ReuseOffer } from "./reuse.rules.ts";
-import type { DossierFile } from "#schemas/files/dossier.ts";
 
 /** Only the latest started dossiers are compared, because each is read with its texts. */
 const maxLenders = 10;

@@ -21,7 +21,13 @@ export function listNewlyReturned(
 ): ReturnedPaper[] {
   return slots
     .filter((slot) => !findReturnedPaper(known, files, slot))
-    .map((slot) => ({ slot, digests: listDigests(files, slot), turns: listTurns(files, slot), nominationId: nomination.id, visit: nomination.visit }))
+    .map((slot) => ({
+      slot,
+      digests: listDigests(files, slot),
+      turns: listTurns(files, slot),
+      nominationId: nomination.id,
+      visit: nomination.visit,
+    }))
     .filter(({ digests }) => digests.length > 0);
 }
 
@@ -34,7 +40,8 @@ export function findReturnedPaper(
   const content = listDigests(files, slot).join();
   const turns = listTurns(files, slot);
   return returned.find(
-    (paper) => paper.slot === slot && paper.digests.join() === content && (paper.turns ?? turns).join() === turns.join(),
+    (paper) =>
+      paper.slot === slot && paper.digests.join() === content && (paper.turns ?? turns).join() === turns.join(),
   );
 }
 

@@ -4,6 +4,7 @@ import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { PeopleList } from "#schemas/nominations/people-list.ts";
 import { ReusableSlot } from "#schemas/nominations/returned-paper.ts";
 import { Id, type Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -12,7 +13,6 @@ import { openRowSuffix } from "../files.rules.ts";
 import { loadUnrecordedUploads } from "../pending/pending-uploads.ts";
 import { loadReturnedPapers } from "./load-returned-papers.ts";
 import { type Borrower, copyPaper, findReuseOffer, identifyPaper, type PaperCopy } from "./reuse.rules.ts";
-import type { PeopleList } from "#schemas/nominations/people-list.ts";
 
 type ReuseDeps = Pick<Deps, "clock" | "nominations" | "registry" | "uploadInbox">;
 

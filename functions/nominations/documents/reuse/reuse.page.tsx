@@ -26,7 +26,9 @@ export function ReuseForm({ uploadUrl, named, offer: { slot, lender, files, isCo
       <input type="hidden" name="reuse" value={slot} />
       <input type="hidden" name="lender" value={lender.id} />
       <input type="hidden" name="paper" value={identifyPaper(files, slot)} />
-      <p class="hint">{messages.ask(isCorrection ? messages.another(paper) : paper, labelNominee(lender.nominee), named)}</p>
+      <p class="hint">
+        {messages.ask(isCorrection ? messages.another(paper) : paper, labelNominee(lender.nominee), named)}
+      </p>
       <div class="file-acts">
         {files.map(({ id }, index) => (
           <a href={routes.nominationFile(lender.id, id)} target="_blank">

@@ -1,13 +1,13 @@
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatLongDate, toLocalDate } from "#schemas/values/dates.ts";
 import { returnPartTitle } from "../../review/review.rules.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { resubmissionMessages } from "./resubmission.messages.ts";
 import type { DossierChange, LineEdit, Resubmission } from "./resubmission.rules.ts";
-import type { AcceptedFile } from "#schemas/files/dossier.ts";
 
 type Props = {
   readonly resubmission: Resubmission | undefined;

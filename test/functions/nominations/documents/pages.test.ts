@@ -6,6 +6,7 @@ import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { insertIntoSlot } from "#functions/nominations/documents/pages/pages.rules.ts";
+import { compareVersions } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { hashDossier, buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
@@ -170,6 +171,41 @@ describe("a document of several pages", () => {
   });
 });
 
+describe("a removal", () => {
+  it("can be taken back once, and the page returns to its place", async () => {
+    const { withPages, names, ask } = await setUpDossier();
+    const [, remove = ""] = await withPages("1.png", "2.png", "3.png");
+    const { location = "" } = await ask("files", { form: { remove } });
+    const restore = (await ask("files", { query: location.split("?")[1]! })).hidden("restore");
+    await ask("files", { form: { restore } });
+    await ask("files", { form: { restore } });
+    expect(await names()).toEqual(["1.png", "2.png", "3.png"]);
+  });
+
+  it("is not announced when a refusal is dismissed", async () => {
+    const { upload, ask } = await setUpDossier();
+    await upload("bad.png", { bytes: notAPicture });
+    const { location } = await ask("files", { form: { remove: (await ask("files")).hidden("remove") } });
+    expect(location).toBe(`/nominations/${id}/files?open=minutes#minutes`);
+  });
+});
+
+it("says nothing of a late copy of a submitted file, and lets another late file be dismissed", async () => {
+  const { upload, addUpload, ask, read, nominations } = await setUpDossier();
+  const suffix = `/0/of/1/${anId("f", 7)}`;
+  await upload("1.png", { suffix });
+  const before = await read();
+  await nominations.save({ before, after: { ...before, state: "closed", ending: "withdrawn" }, events: [] });
+  const key = `incoming/${id}/minutes/${anId("f", 8)}`;
+  addUpload(key + suffix, "lan-dau.png");
+  const remove = addUpload(key, "khac.png");
+
+  const { text } = await ask("show");
+  expect([text.includes("lan-dau.png"), text.includes("khac.png")]).toEqual([false, true]);
+  expect((await ask("files", { form: { remove, late: "yes" } })).location).toBe(`/nominations/${id}`);
+  expect((await ask("show")).text).not.toContain("khac.png");
+});
+
 describe("a paper whose upload was cut", () => {
   const firstOf = (size: number) => `/0/of/${size}/${anId("f", 7)}`;
 
@@ -223,6 +259,19 @@ describe("a submitted version", () => {
     expect(files.map(({ name }) => name)).toEqual(["2.png", "1.png"]);
     expect(hashDossier({ ...dossier, files }, sha256Hex)).toBe(dossier.hash);
     expect(hashDossier({ ...dossier, files, fileIds: [first, second] }, sha256Hex)).not.toBe(dossier.hash);
+  });
+
+  it("keeps its turns, so that turning a photo afterwards is a change", async () => {
+    const { withPages, ask, read, nominations } = await setUpDossier();
+    const [turn = ""] = await withPages("1.png");
+    const input = { nomination: await read(), at: "2022-10-03T03:00:00.000Z" };
+    const build = async () => buildDossierVersion({ ...input, files: await nominations.listFiles(id) }, sha256Hex);
+    const sideways = await build();
+    await ask("files", { form: { turn, to: "90" } });
+    const compare = async (previous: typeof sideways) =>
+      compareVersions(previous, await build(), await nominations.listFiles(id), []);
+    expect(await compare(sideways)).toMatchObject([{ slot: "minutes", changes: [{ kind: "turns" }] }]);
+    expect(await compare(await build())).toEqual([]);
   });
 
   it("keeps its hash when it was hashed without a page order", () => {

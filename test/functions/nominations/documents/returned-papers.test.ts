@@ -3,7 +3,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { collectListFiles } from "#functions/nominations/documents/collect-list-files.handler.ts";
+import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { loadReturnedPapers } from "#functions/nominations/documents/reuse/load-returned-papers.ts";
+import { nominatePeople } from "#functions/nominations/people-list/nominate-people.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
 import { buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
@@ -81,8 +83,10 @@ async function openDraft(handler: typeof collectFiles | typeof submitNomination,
   return parsePage(await handler(withUploads(), request));
 }
 
-async function findOffer() {
-  const form = (await openDraft(collectFiles)).forms.find((one) => one.querySelector("[name=reuse]"));
+const findOffer = async () => readOffer(await openDraft(collectFiles));
+
+function readOffer({ forms }: ReturnType<typeof parsePage>) {
+  const form = forms.find((one) => one.querySelector("[name=reuse]"));
   const fields = form?.querySelectorAll("input").map(({ attributes }) => [attributes["name"]!, attributes["value"]!]);
   return fields && (Object.fromEntries(fields) as Record<string, string>);
 }
@@ -116,6 +120,38 @@ describe.each(["submission-letter", "minutes"] as const)("a %s for which a dossi
 
     await openDraft(collectFiles, await findOffer());
     expect(await deps.nominations.listFiles(draftId)).toMatchObject([{ sha256: "2".repeat(64) }]);
+    expect((await openDraft(collectFiles)).text).not.toContain(reason);
+  });
+
+  it.each([first, anId("n", 4)])("is replaced in a draft by the corrected one of %s", async (lender) => {
+    if (lender !== first) await submit(lender, slot, "13");
+    await submit(first, slot, "12");
+    await startDraft(slot, "12");
+    await returnFor(slot);
+    if (lender === first) await changeFirst({}, slot, "13");
+    deps.setNow("2022-10-11T02:00:00.000Z");
+    await submit(second, slot, "12");
+
+    await openDraft(collectFiles, await findOffer());
+    const pages = currentFiles(await deps.nominations.listFiles(draftId));
+    expect(pages.map(({ sha256 }) => sha256[0])).toEqual(["1", "3"]);
+    expect((await openDraft(collectFiles)).text).not.toContain(reason);
+  });
+
+  it("is corrected by turning its photo, also in a draft that borrowed it", async () => {
+    await submit(first, slot, "1");
+    await startDraft(slot);
+    await openDraft(collectFiles, await findOffer());
+    await returnFor(slot);
+    const before = await find(first);
+    const files = currentFiles(await deps.nominations.listFiles(first)).map((file) => ({
+      ...file,
+      turned: 90 as const,
+    }));
+    await deps.nominations.save({ before, after: before, files, events: [] });
+
+    await openDraft(collectFiles, await findOffer());
+    expect(await deps.nominations.listFiles(draftId)).toMatchObject([{ turned: 90, removed: false }]);
     expect((await openDraft(collectFiles)).text).not.toContain(reason);
   });
 
@@ -185,9 +221,7 @@ describe("a dossier that is submitted after a return for a letter of two pages",
   });
 });
 
-it("quotes the reason on the page of a people list that has the returned letter", async () => {
-  await submit(first, "submission-letter", "1");
-  await returnFor("submission-letter");
+async function startList(letter = "") {
   const { award, ownerId, seasonId } = await find(first);
   const list = {
     id: anId("l", 1),
@@ -195,16 +229,44 @@ it("quotes the reason on the page of a people list that has the returned letter"
     ownerId,
     seasonId,
     state: "drafted",
-    people: 2,
+    people: 1,
     namesakes: [] as string[],
-    done: 2,
+    done: 0,
     at: deps.clock.now(),
   } as const;
-  await deps.peopleLists.create(list, []);
-  await deps.peopleLists.save((await deps.peopleLists.find(list.id))!, toFiles(list.id, "submission-letter", "1"));
+  const member = { row: 2, nomineeName: "Phạm Cúc", position: "Kế toán", achievements: "Tốt", earlierAwards: "" };
+  await deps.peopleLists.create(list, [member]);
+  await deps.peopleLists.save((await deps.peopleLists.find(list.id))!, toFiles(list.id, "submission-letter", letter));
+  return list;
+}
+
+it("lets a people list borrow a letter once, and sends its member's draft to the list", async () => {
+  await submit(first, "submission-letter", "12");
+  const list = await startList();
+  const request = aSignedInRequest(signedInAs("hoa"), { params: { list: list.id } });
+  const form = new URLSearchParams(readOffer(parsePage(await collectListFiles(withUploads(), request))));
+  const borrow = () => collectListFiles(withUploads(), { ...request, method: "POST", form });
+  for (const reply of [await borrow(), await borrow()]) expect(parsePage(reply).location).toContain("open=");
+  expect((await deps.peopleLists.listFiles(list.id)).map(({ nominationId }) => nominationId)).toEqual([
+    list.id,
+    list.id,
+  ]);
+
+  await deps.nominations.save({ after: aDraft({ id: draftId, award: "MERIT_CHAIR", listId: list.id }), events: [] });
+  const { text, links } = await openDraft(collectFiles);
+  expect(text).toContain("Theo danh sách");
+  expect(text).not.toContain("Có, dùng lại");
+  expect(links.map(({ href }) => href)).toContain(`/nominations/lists/${list.id}`);
+});
+
+it("quotes the reason on both pages of a people list that has the returned letter", async () => {
+  await submit(first, "submission-letter", "1");
+  await returnFor("submission-letter");
+  const list = await startList("1");
 
   const request = aSignedInRequest(signedInAs("hoa"), { params: { list: list.id } });
   expect(textOf(await collectListFiles(withUploads(), request))).toContain(reason);
+  expect(textOf(await nominatePeople(withUploads(), request))).toContain(reason);
 });
 
 describe("a unit's returned papers", () => {

@@ -95,6 +95,12 @@ describe("in every order of the checks", () => {
     for (const order of listOrders(uploads)) expect(read(check(files, order))).toEqual(["a0 a1 b0 b1", undefined]);
   });
 
+  it("does not take a page that was sent earlier for a missing one", () => {
+    const files = withOld();
+    const uploads = [...choose("a", 1), ...choose("b", 2, { arrive: 1, replaces: "all" })];
+    for (const order of listOrders(uploads)) expect(read(check(files, order))).toEqual([`${old} a0`, 1]);
+  });
+
   it("lets a second replacement of the same size start again", () => {
     const files = withOld();
     const uploads = [...choose("a", 2, { arrive: 1, replaces: "all" }), ...choose("b", 2, { replaces: "all" })];

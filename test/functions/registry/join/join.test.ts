@@ -305,7 +305,10 @@ describe("a cooperative that is not listed", () => {
 
     deps.setNow("2022-10-10T07:00:00.000Z");
     const viewer = { ...signedInAs("hoa"), seats };
-    const shown = await requestToJoin(deps, aSignedInRequest(viewer, { query: new URLSearchParams({ unit: unit.id }) }));
+    const shown = await requestToJoin(
+      deps,
+      aSignedInRequest(viewer, { query: new URLSearchParams({ unit: unit.id }) }),
+    );
     const form = fillServedForm(shown, { unit: "Hợp tác xã Nam Giang", registrationNumber: "", email: mai });
     const { cookies = [] } = await requestToJoin(deps, aSignedInRequest(viewer, { method: "POST", form }));
     await verifyJoinCode(

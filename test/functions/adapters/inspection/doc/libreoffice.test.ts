@@ -22,7 +22,10 @@ const listTexts = (name: string, selector: string) =>
     .map(({ text }) => text.replaceAll(/\s+/gu, " "));
 
 it.each(["report", "tracked-table", "old-fonts"])("accepts %s.doc", async (name) => {
-  expect(await inspectFile({ bytes: read(name), declaredType: "" })).toMatchObject({ outcome: "accepted", type: "doc" });
+  expect(await inspectFile({ bytes: read(name), declaredType: "" })).toMatchObject({
+    outcome: "accepted",
+    type: "doc",
+  });
 });
 
 it("shows a report with its numbers and merged cells, and without its deleted and hidden text", () => {
