@@ -6,6 +6,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it, vi } from "vitest";
 import { listFilesRecursively } from "#infra/local/host/backup/contents.ts";
+import { collectSettings } from "#infra/local/host/server/setup/questions.ts";
+import { readSettingsFile } from "#infra/local/host/server/setup/settings-file.ts";
 import { createBrowser, pollUntil, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { demoStartMs } from "#infra/scenarios/demo/start-demo.ts";
@@ -19,6 +21,7 @@ import { signAsProvince } from "#test/support/a-submission.ts";
 import { hostCommands, spawnHostProcess } from "../host/spawn-host-process.ts";
 import { createTestFolder } from "../s3/test-store.ts";
 import { playWithDeliveredMail } from "./delivered-mail-only.ts";
+import { createTestMachine } from "./setup/test-machine.ts";
 import { findFreePort, smtpPassword, startSmtpInbox } from "./smtp-inbox.ts";
 
 const root = join(import.meta.dirname, "../../..");
@@ -32,13 +35,23 @@ function startAt(time: number, env: Record<string, string>) {
   return spawnHostProcess(command, env);
 }
 
+/** The settings that setup saves if the operator answers each optional question with Enter. */
+async function acceptSuggestedAnswers() {
+  const { machine, saveSettings } = await createTestMachine();
+  saveSettings();
+  const pressEnter = () => Promise.resolve("");
+  const terminal = { ask: pressEnter, askSecret: pressEnter };
+  return collectSettings(machine, readSettingsFile(machine), { terminal, isNew: true });
+}
+
 const patience = { timeout: 60_000, interval: 500 };
 
-it("goes from the first email to a decision that the office signs, with delivered emails only", async () => {
+it("goes from the suggested answers to a decision without the sample seal, with delivered emails only", async () => {
   await using inbox = await startSmtpInbox();
   const [folder, port] = [await createTestFolder(), await findFreePort()];
   const [dataDir, site] = [join(folder, "data"), `http://127.0.0.1:${port}`];
   const env = {
+    ...(await acceptSuggestedAnswers()),
     DEMO: "",
     DATA_DIR: dataDir,
     PORT: String(port),
