@@ -82,7 +82,7 @@ export const operatorClientConfig = (host: Host, service: keyof Host["endpoints"
 export const connectToTables = (host: Host) =>
   DynamoDBDocumentClient.from(new DynamoDBClient(operatorClientConfig(host, "dynamodb")));
 
-const scanTable = async (host: Host, TableName: string): Promise<TableItem[]> => {
+export const scanTable = async (host: Host, TableName: string): Promise<TableItem[]> => {
   const client = connectToTables(host);
   const items: TableItem[] = [];
   for await (const { Items = [] } of paginateScan({ client }, { TableName, ConsistentRead: true })) {

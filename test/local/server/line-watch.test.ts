@@ -1,14 +1,19 @@
 // @module-tag premerge
 
 import type { IncomingMessage } from "node:http";
+import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { writeSendingState } from "#infra/local/host/backup/sending-state.ts";
+import { startHost } from "#infra/local/host/host.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import { openClockWithDowntimeLog } from "#infra/local/host/monitoring/downtime-log.ts";
 import { startOperationWatch } from "#infra/local/host/monitoring/operation-watch.ts";
 import { createLineWatch, isFromOutside } from "#infra/local/host/server/line-watch.ts";
+import { prepareServerMode } from "#infra/local/host/server/server-mode.ts";
 import { readSmtpUrl } from "#infra/local/host/server/server-settings.ts";
 import { isMailServerAnswering } from "#infra/local/host/server/smtp-client.ts";
 import { WatchOperationInput } from "#schemas/runtime/operation.ts";
+import { scanTable } from "#test/journeys/support/season-host.ts";
 import { createTestFolder } from "../s3/test-store.ts";
 import { startSmtpInbox } from "./smtp-inbox.ts";
 
@@ -71,6 +76,26 @@ it("ends the outage for a visitor from outside, and starts none until the mail s
   await inbox.stop();
   await watch.check();
   expect(watch.reports.slice(3)).toEqual([false, true]);
+});
+
+it("stores a server's outage, and ends it before it answers a visitor from outside", async () => {
+  await using inbox = await startSmtpInbox();
+  const dataDir = join(await createTestFolder(), "data");
+  const site = { PUBLIC_URL: "http://localhost:3000", MAIL_FROM: "thu@suyton.example" };
+  using serverMode = await prepareServerMode({ ...site, SMTP_URL: inbox.url() }, { dataDir, port: 0 });
+  const host = await startHost({ dataDir, port: 0, env: {}, serverMode });
+  onTestFinished(host.close);
+  const isDown = async () =>
+    (await scanTable(host, localConfig.tables.work)).some((item) => item["unreachableSince"] !== undefined);
+  const visitFrom = (address: string) => fetch(`${host.url}/healthz`, { headers: { "x-forwarded-for": address } });
+
+  await inbox.stop();
+  await host.invoke("WatchOperation", {});
+  await visitFrom("192.168.1.20");
+  expect(await isDown()).toBe(true);
+
+  await visitFrom("203.0.113.7");
+  expect(await isDown()).toBe(false);
 });
 
 it("does not probe while no vote is open", async () => {
