@@ -217,7 +217,8 @@ describe("a province's proposal, in order", { shuffle: false }, () => {
     const taken = await reviewer.send(wrong, hasSigner, { lines: lines.replace("Yan;", "Yang;") });
     expect(taken.html).toContain('href="#number"');
     page = await reviewer.send(taken, hasSigner, { number: "8" });
-    expect((await reviewer.open(listPath)).forms.find(hasSigner)?.fields.get("lines")).toContain("Lê Văn An");
+    const redrawn = await reviewer.open(`${listPath}&draft=${/draft=(t-\w+)/u.exec(page.html)![1]!}`);
+    expect(redrawn.forms.find(hasSigner)?.fields.get("lines")).toContain("Lê Văn An");
   });
 
   it("draws a list's decision and certificates in the province's name, and keeps a second award", async () => {
