@@ -30,6 +30,7 @@ import { followEndedUnit } from "./mergers/follow-ended-unit.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
 import { moveFromDayOff } from "./move-from-day-off.ts";
 import { followPlaces } from "./places/follow-places.ts";
+import { followNewOfficers } from "./reminders/follow-new-officers.ts";
 import type { Findings } from "./reminders/follow-up.ts";
 import { followUpDossier } from "./reminders/sources.ts";
 import type { SweepDeps } from "./sweep-deps.ts";
@@ -184,9 +185,10 @@ async function refreshNominations(
     return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
   });
 
+  const followUnit = async (one: Nomination) => followNewOfficers(deps, await followEndedUnit(deps, one));
   const owned = await mapInBatches(
     noted,
-    async (one) => (await attempt("Follow ended unit", () => followEndedUnit(deps, one), one.id)) ?? one,
+    async (one) => (await attempt("Follow unit", () => followUnit(one), one.id)) ?? one,
   );
 
   const moveDeadline = async (one: Nomination) => {

@@ -128,5 +128,7 @@ export const OpenCount = WaitingCount.extend({
   decisionId: Id.optional(),
   /** The days of the desk's reminders in this stage, oldest first. */
   remindedOn: z.array(LocalDate).optional(),
+  /** From when their reminders count, if their units have new officers. */
+  heldSince: LocalDate.optional(),
 });
 export type OpenCount = z.infer<typeof OpenCount>;

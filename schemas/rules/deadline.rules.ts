@@ -173,13 +173,13 @@ export function hasHadLastReminder(
   return selectRemindersSince(sent, heldSince).length >= maxReminders;
 }
 
-/** Without `heldSince`, it counts the reminders of all who have held the nomination's present step. */
+/** Without `heldSince`, it knows of no new holders but those that the sweep has noted. */
 export function hasNoReminderLeft(nomination: WaitingNomination, now: Instant, heldSince?: LocalDate): boolean {
   const { holder, wait } = nomination;
   const deadline = nominationDeadline(nomination, now);
   // A silent cluster leader remains the holder while the desk's own reminders run.
   if (holder?.role === "cluster-voter" && wait?.passedOn) return true;
-  return hasHadLastReminder(deadline ?? { reminders: [] }, wait?.remindedAt ?? [], now, heldSince);
+  return hasHadLastReminder(deadline ?? { reminders: [] }, wait?.remindedAt ?? [], now, heldSince ?? wait?.heldSince);
 }
 
 /** Moves a nomination's deadline and records why. The task is then reported as new, even if the date stays the same. */

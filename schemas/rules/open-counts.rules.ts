@@ -41,6 +41,7 @@ export function toOpenCount(nomination: ListedNomination): OpenCount | undefined
     blockedId: awaitsUnblocking(nomination) ? nomination.id : undefined,
     decisionId: nomination.decisionId,
     remindedOn: wait?.remindedAt?.length ? wait.remindedAt.map(toLocalDate) : undefined,
+    heldSince: wait?.heldSince,
     count: 1,
   };
 }

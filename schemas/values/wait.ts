@@ -43,6 +43,8 @@ export const WaitHistory = z.object({
   extensions: z.array(DeadlineExtension).optional(),
   /** When the desk sent a reminder by hand. Each replaces an automatic one. */
   remindedAt: z.array(Instant).optional(),
+  /** From when a returned dossier's reminders count, if its unit has new officers. See `followNewOfficers`. */
+  heldSince: LocalDate.optional(),
   /** Set once the holder has stayed silent and another role can act instead. */
   passedOn: z.object({ at: Instant, to: z.enum(["desk", "administrator"]) }).optional(),
   /** When it was found to be a duplicate, if that was after the stage opened. */

@@ -75,5 +75,5 @@ export function hasReminderLeft(count: OpenCount, now: Instant, heldSince: Local
   const { role, since, due = since, remindedOn = [] } = count;
   const wait = { party: partyByRole[role] ?? "desk", since: endOfDay(since), due: endOfDay(due) };
   const earlier = remindedOn.filter((day) => day < toLocalDate(now));
-  return !hasHadLastReminder(deadlineFacts(wait, now), earlier.map(endOfDay), now, heldSince);
+  return !hasHadLastReminder(deadlineFacts(wait, now), earlier.map(endOfDay), now, heldSince ?? count.heldSince);
 }

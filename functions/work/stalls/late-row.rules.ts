@@ -51,6 +51,7 @@ const counterKeys = [
   "decisionId",
   "since",
   "mark",
+  "heldSince",
 ] as const;
 
 export function isCountedIn(count: LateCount, nomination: ListedNomination): boolean {

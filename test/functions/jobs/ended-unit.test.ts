@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { moveEndedUnits } from "#functions/adapters/dynamodb/migrations/registry/move-ended-units.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { verifyNominations } from "#functions/audit/verify/verify-nominations.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
@@ -37,7 +38,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 function editUnit(organisation: keyof typeof names, fields: Record<string, string>) {
-  const form = new URLSearchParams({ name: names[organisation], place: "", reason: "Theo quyết định", ...fields });
+  const form = new URLSearchParams({ kind: "cooperative", name: names[organisation], place: "", reason: "Theo quyết định", ...fields });
   return editOrganisation(
     deps,
     aSignedInRequest(signedInAs("lan"), { method: "POST", params: { organisation }, form }),
@@ -56,6 +57,9 @@ async function sweepOn(day: string): Promise<void> {
   expect(await sweepDeadlines(deps)).toMatchObject({ failed: 0 });
 }
 
+const listDifferences = async () =>
+  (await verifyNominations(deps, [id])).checks.flatMap(({ differences }) => differences);
+
 const listMailsTo = (personId: string) => deps.mails.filter(({ to }) => to.personId === personId);
 
 describe("a dossier that its unit submitted on its last day", () => {
@@ -70,6 +74,7 @@ describe("a dossier that its unit submitted on its last day", () => {
     await closeNomination(deps, { nominationId: id, outcome: { outcome: "lapsed" } });
 
     expect(await deps.nomination(1)).toMatchObject({ ending: "lapsed", endingReason: "Đơn vị đã ngừng hoạt động" });
+    expect(await listDifferences()).toEqual([]);
     const page = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
     const texts = [page.text, ...listMailsTo("hoa").map(({ subject, text }) => `${subject} ${text}`)];
     expect(texts).toHaveLength(2);
@@ -103,6 +108,8 @@ describe("a dossier that its unit submitted on its last day", () => {
     expect(before).toMatchObject({ ownerId: "htx-moi", nominee: { organisationId: "htx-po-ko" } });
     expect(listMailsTo("moi")).toMatchObject([{ kind: "returned", text: expect.stringContaining("Sáp nhập") }]);
 
+    expect(await listDifferences()).toEqual([]);
+
     const files = getAward(before.award).required.map((slot) => anAcceptedFile(id, slot));
     const { version } = await deps.nominations.save({ before, after: before, events: [], files });
     const [seat] = (await seatChangeDriver(deps).viewer("moi")).seats;
@@ -134,7 +141,7 @@ describe("a merger of provinces", () => {
   const findProvince = async (unitId: string) => (await deps.registry.findOrganisation(unitId))?.province;
 
   beforeEach(async () => {
-    await editUnit("htx-po-ko", { until: "2022-10-09" });
+    expect((await editUnit("htx-po-ko", { until: "2022-10-09" })).status).toBe(303);
     const old = await deps.registry.findOrganisations(["lm-kon-tum", "lm-gia-lai"]);
     const merged = { id: "lm-moi", kind: "provincial-alliance", name: "Liên minh Mới", province: "Gia Lai" };
     const organisations = [

@@ -6,6 +6,7 @@ import { remindHolder } from "#functions/desk/actions/remind-holder.handler.ts";
 import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.handler.ts";
 import { countHoldersToRemind } from "#functions/desk/board/holders/holder-reminder.rules.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { handOverSeat } from "#functions/registry/seats/hand-over/hand-over-seat.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
@@ -16,6 +17,7 @@ import type { Seat } from "#schemas/registry/registry.ts";
 import { signingSeat } from "#schemas/work/obligation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aPerson } from "#test/support/a-person.ts";
+import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -102,6 +104,33 @@ it("does not show a successor the reminder that her predecessor got that morning
   await replaceHolder(reviewer);
 
   expect((await openTrace()).text).not.toContain("Đã nhắc riêng");
+});
+
+it("includes an officer's successor in the reminder to all units, after the next sweep", async () => {
+  const holder = { role: "officer", organisationId: "htx-po-ko" } as const;
+  await deps.waitAt(1, "province-review", { state: "returned", holder });
+  setDay("11-07");
+  const request = aSignedInRequest(signedInAs("desk"));
+  expect(parsePage(await remindLateHolders(deps, request)).text).toContain(usedUp);
+
+  await replaceHolder(holder);
+  await sweepDeadlines(deps);
+  await remindLateHolders(deps, { ...request, method: "POST", form: new URLSearchParams({ holder: "returned" }) });
+
+  expect(deps.mails.filter(({ kind }) => kind === "reminder").map(({ to }) => to.personId)).toEqual(["moi"]);
+});
+
+it("offers a reminder to the successor of a silent reviewer in a province's own season", async () => {
+  const season = aProvincialSeason();
+  await deps.importRegistryFile(RegistryFile.parse({ seasons: [season] }));
+  await deps.waitAt(1, "province-review", { seasonId: season.id, award: "MERIT_PROVINCE" });
+  setDay("10-31");
+  expect((await openTrace("admin")).text).toContain(usedUp);
+
+  await replaceHolder(reviewer);
+
+  const { text } = await openTrace("admin");
+  expect([text.includes(usedUp), text.includes("Nhắc lại")]).toEqual([false, true]);
 });
 
 it("lets the desk remind a new chairman", async () => {

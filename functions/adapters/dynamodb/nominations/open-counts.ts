@@ -28,6 +28,7 @@ const nameFields = [
   "decisionId",
   "remindedOn",
   "blockedId",
+  "heldSince",
 ] as const;
 
 /** Stands for the row's own alliance in a name, because a write is charged by the row's size. */

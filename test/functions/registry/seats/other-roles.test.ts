@@ -83,3 +83,14 @@ it("lists both proposals of one appointment, and the other after one is withdraw
   expect(page.html).toContain(`/registry/proposals/${second}`);
   expect(page.text).not.toContain("không cần làm gì thêm");
 });
+
+it.each([
+  [{ name: "Y Thị Hoa" }, false],
+  [{ phone: "0905123456" }, false],
+  [{ email: "hoa@rieng.example" }, true],
+])("speaks of two addresses after the correction %o: %s", async (change, namesBoth) => {
+  const { text } = await follow(await registryFormDriver(deps).correct("admin", "hoa", change));
+
+  expect(text).toContain("trong danh bạ");
+  expect(text.includes("cả địa chỉ cũ")).toBe(namesBoth);
+});
