@@ -483,7 +483,7 @@ describe("a blocked dossier", () => {
       events: [],
       objections: [{ ...objection!, number: 2, at: deps.clock.now() }],
     });
-    await saveObjectionAnswer(deps, id, asDesk, 1, { finding: "vague", answer: "Chưa rõ.", all: false });
+    await saveObjectionAnswer(deps, id, asDesk, { first: 1, last: 1 }, { finding: "vague", answer: "Chưa rõ." });
 
     const second = await findTask(desk, "objection");
     expect(second).not.toEqual(first);
