@@ -1,5 +1,5 @@
 import { returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
-import { buildMailsForRevisers } from "#functions/nominations/dossier/recipients.ts";
+import { buildMailsForOfficers, buildMailsForRevisers } from "#functions/nominations/dossier/recipients.ts";
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
@@ -11,6 +11,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { endedUnitReason, hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { dossierPassedMail } from "./merged.mails.ts";
 import { mergerReason } from "./transfer-merged.ts";
 
 type EndedUnitDeps = Pick<Deps, "clock" | "mailer" | "nominations" | "publicUrl" | "registry">;
@@ -52,7 +53,13 @@ async function passToSuccessor(
   const by = { actor, at: deps.clock.now(), reason: mergerReason(unit, successor) };
   const { after, event, stage: moved } = applyReassignment({ ...before, ownerId: successor.id }, stage, seat, by);
 
-  const mails = await buildMailsForRevisers(deps, after, (context) => returnedMail(context, before.visit, by.reason));
+  const [requests, notices] = await Promise.all([
+    buildMailsForRevisers(deps, after, (context) => returnedMail(context, before.visit, by.reason)),
+    buildMailsForOfficers(deps, before, (context) => dossierPassedMail(context, successor)),
+  ]);
+  const askedIds = requests.map(({ to }) => to.personId);
+  const mails = [...requests, ...notices.filter(({ to }) => !askedIds.includes(to.personId))];
+
   const saved = await saveEdit(deps, { before, after, events: [event], stage: moved, mails });
   await deps.mailer.sendQueued(...mails);
   return saved;

@@ -1,3 +1,4 @@
+import { buildNominationMail, type NominationMailContext } from "#functions/nominations/dossier/nomination.mails.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { MovedSeat } from "#functions/registry/merge/mergers.rules.ts";
@@ -45,4 +46,16 @@ export function seatMergedMail({ from, holder, next, before, heir }: SeatMergerF
     subject: messages.subject(heir.name),
     blocks: paragraphs.map(paragraph),
   });
+}
+
+/** Has no link, because the officers of the unit that has ended can no longer open the dossier. */
+export function dossierPassedMail(context: NominationMailContext, successor: Organisation): Mail {
+  const { nominee } = context.nomination;
+  const subject = `Hồ sơ đã chuyển sang đơn vị nhận sáp nhập: ${nominee.name}`;
+  return buildNominationMail(context, "seat-changed", successor.id, subject, [
+    paragraph(
+      `Hồ sơ của ${nominee.name} được trả lại để bổ sung. Vì đơn vị của ông/bà đã sáp nhập, ${successor.name} làm tiếp hồ sơ này. Ông/bà không cần làm gì thêm.`,
+    ),
+    paragraph(messages.wrong),
+  ]);
 }

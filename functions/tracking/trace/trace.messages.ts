@@ -48,8 +48,8 @@ export const traceMessages = defineMessages({
       noneOfLatest: "Không có trong các thư gần đây; trước đó có thể đã có",
     },
     replace: {
-      handOver: "Người giữ đã nghỉ: bàn giao vai trò",
-      unitPeople: "Cán bộ đã nghỉ: thay người của đơn vị",
+      handOver: "Bàn giao vai trò, nếu người giữ đã nghỉ",
+      unitPeople: "Thay cán bộ của đơn vị, nếu đã nghỉ",
       byAdministrator: "Nếu người giữ đã nghỉ, người quản trị danh bạ bàn giao được vai trò.",
     },
     interruptions: {
@@ -131,8 +131,8 @@ export const traceMessages = defineMessages({
       noneOfLatest: "Not in the recent emails; there may be earlier ones",
     },
     replace: {
-      handOver: "The holder has left: hand the role over",
-      unitPeople: "The officer has left: change the unit’s people",
+      handOver: "Hand the role over, if its holder has left",
+      unitPeople: "Replace the unit’s officer, if they have left",
       byAdministrator: "If the holder has left, an administrator can hand the role over.",
     },
     interruptions: {

@@ -1,4 +1,5 @@
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { readForms } from "../forms/page.ts";
 import type { World } from "../world/world.ts";
@@ -16,9 +17,11 @@ export async function watchLapses(world: World): Promise<() => void> {
   for (const proposal of records.all("proposal"))
     if (!proposal.answer && !hasLapsed(proposal) && (await isAnswerable(world, proposal))) answerable.push(proposal.id);
   return () => {
-    for (const { id } of open)
-      if (records.find("nomination", id)?.ending === "lapsed")
+    for (const { id } of open) {
+      const nomination = records.find("nomination", id)!;
+      if (nomination.ending === "lapsed" && !hasEndedWithUnit(nomination))
         fail("everything finishes", "lapsed dossier", `The nomination ${id} has lapsed`);
+    }
     for (const id of answerable)
       if (hasLapsed(records.find("proposal", id)!))
         fail("everything finishes", "lapsed proposal", `The proposal ${id} lapsed although somebody could answer it`);

@@ -80,7 +80,10 @@ export const ofRegistry: Disturbances = {
       const units = chooser.order("units", unitsOf(world, unitId), byId, ({ id }) => (id === unitId ? 100 : 1));
       const ending = units.find(({ id }) => !busy.includes(id));
       const heir = units.find((unit) => unit !== ending);
-      const fields = { until: day(chooser.integer("until", -1, 0)), heir: [heir?.name ?? ""] };
+      const fields = {
+        until: day(chooser.integer("until", -1, 0)),
+        heir: [chooser.chance("dissolved", 0.3) ? "" : (heir?.name ?? "")],
+      };
       return ending && [send(reviewer, `/registry/organisations/${ending.id}`, fields)];
     },
   ],

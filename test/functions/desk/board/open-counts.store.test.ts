@@ -112,7 +112,11 @@ it("recounts a meeting's nominee, whom format 14 counted as awaiting a vote", as
   const one = await deps.waitAt(1, "cluster-vote");
   const recorded = { ...one, blocMeeting: { id: anId("m", 1), authorIds: ["lan"] } };
   await table().write([{ at: keys.nomination(one.id), set: { blocMeeting: recorded.blocMeeting } }]);
-  const dataFormat = dynamoDataFormat({ table: table(), scanner: tableScanner(localConfig.tables.work), clock: deps.clock });
+  const dataFormat = dynamoDataFormat({
+    table: table(),
+    scanner: tableScanner(localConfig.tables.work),
+    clock: deps.clock,
+  });
   await dataFormat.writeMarker({ format: 14, writtenBy: "0.13.0", completed: [] });
 
   await migrateData({ dataFormat }, { version: "0.14.0", firstUpgrade: false });
