@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { AwardsResponse, listAwards } from "#functions/api/list-awards.ts";
 import { listSeasons, SeasonsResponse } from "#functions/api/list-seasons.ts";
 import type { Operation } from "#functions/api/operation.ts";
+import { nationalAwardCodes } from "#schemas/catalogue/awards.ts";
 import { officerFixture } from "#test/support/officer-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
@@ -20,7 +21,7 @@ describe("the awards API", () => {
 
   it("lists every award in both languages with its documents and routes", async () => {
     const { awards, papers, stages } = AwardsResponse.parse(await callOperation(listAwards(deps)));
-    expect(awards).toHaveLength(9);
+    expect(awards.map(({ code }) => code)).toEqual(nationalAwardCodes);
     expect(awards[0]).toMatchObject({
       code: "FLAG_VCA",
       name: { en: expect.stringContaining("Flag") as string },

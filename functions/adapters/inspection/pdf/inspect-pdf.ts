@@ -75,7 +75,7 @@ async function chargeStreams(objects: PdfObjects, budget: InspectionBudget) {
 const createResolver = (objects: PdfObjects) => (value: PdfValue | undefined) =>
   value?.kind === "reference" ? objects.values(value.number).at(-1) : value;
 
-/** Counts pages by walking the page tree, because its `VoteCount` entry cannot be trusted. */
+/** Counts pages by walking the page tree, because its `Count` entry cannot be trusted. */
 function countPages(trailers: readonly PdfDictionary[], objects: PdfObjects, budget: InspectionBudget): number {
   const resolve = createResolver(objects);
   const root = trailers.map((trailer) => getDictValue(trailer, "Root")).find((value) => value);
