@@ -47,6 +47,18 @@ it("serves the mailbox as a page, as JSON newest first, and per email", async ()
   expect((await get("/_local/mail/none", "text/html")).status).toBe(404);
 });
 
+it("pages through the mailbox with `skip` and with `before`", async () => {
+  for (const name of ["one", "two", "three"]) await host.invoke("SendMail", { to: `${name}@kontum.example` });
+  const listIds = async (query: string) =>
+    ((await (await get(`/_local/mail?${query}`, "application/json")).json()) as readonly Mail[]).map(({ id }) => id);
+
+  const [first, ...others] = await listIds("limit=3");
+  expect(others).toHaveLength(2);
+  expect(await listIds("skip=1&limit=2")).toEqual(others);
+  expect(await listIds(`before=${first}&limit=2`)).toEqual(others);
+  expect(await listIds("skip=100000")).toEqual([]);
+});
+
 it.each([
   ["years behind real time", Date.UTC(2022, 9, 3)],
   ["years ahead of it", Date.UTC(2031, 9, 3)],
