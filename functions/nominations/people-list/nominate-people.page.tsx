@@ -7,7 +7,6 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
@@ -15,23 +14,20 @@ import { routes } from "#schemas/routes/routes.ts";
 import { meritMessages } from "../achievement-report/merit.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
-import { ReturnElsewhereNotice } from "../documents/reuse/reuse.page.tsx";
 import { FileRefusalNotice } from "../documents/slot-files.page.tsx";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import type { NominationObstacle } from "../eligibility/eligibility.rules.ts";
 import { formatObstacle } from "../eligibility/start.messages.ts";
 import { ListMembers } from "../list/list-members.page.tsx";
-import { InformNominee } from "../submit/inform-nominee.page.tsx";
 import { PrintedLines } from "../submit/printed-lines.page.tsx";
 import type { PrintedLine } from "../submit/printed-lines.rules.ts";
-import { submitMessages } from "../submit/submit.messages.ts";
 import { TimelyAttemptNotice } from "../submit/timely-attempt.page.tsx";
 import { type SubmitAttemptNotice, willBeSubmitted } from "../submit/timely-attempt.rules.ts";
 import { CertificateLinks } from "./certificate-links.page.tsx";
 import type { PeopleListTarget } from "./check-people.rules.ts";
 import { bySheetMessages } from "./people-list.messages.ts";
-import { hasSentDocuments } from "./people-list.rules.ts";
+import { SubmitStep } from "./submit-step.page.tsx";
 
 type Props = {
   readonly list: PeopleList;
@@ -41,7 +37,6 @@ type Props = {
   /** The documents shared by everyone on the list. */
   readonly papers: readonly SlotEntry[];
   readonly uploadStatus: UploadStatus;
-  /** Why other dossiers were returned for these very papers. */
   readonly returnsElsewhere?: readonly ReturnElsewhere[];
   readonly press?: SubmitAttemptNotice;
   /** The page asks whether to discard the list. */
@@ -232,45 +227,6 @@ function DiscardPage({ list, target, created, caption, obstacles = [] }: Created
       <CertificateLinks nominations={created} />
       <ListMembers members={created} />
     </Layout>
-  );
-}
-
-type SubmitProps = CreatedProps & { readonly left: number };
-
-const SubmitStep = (props: SubmitProps) => (
-  <>
-    {props.returnsElsewhere?.map((cause) => (
-      <ReturnElsewhereNotice cause={cause} />
-    ))}
-    <SubmitButton {...props} />
-  </>
-);
-
-function SubmitButton({ papers, left, uploadStatus: { pending }, press }: SubmitProps) {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
-  const messages = bySheetMessages[language];
-  const href = `${pagePathname(pageContext)}/files`;
-  const needed = papers
-    .filter(({ required, unfinished }) => required || unfinished)
-    .map(({ slot }) => slots[slot][language]);
-  return !hasSentDocuments(papers, pending) ? (
-    <>
-      <p>{messages.papersFirst(needed.join("; "))}</p>
-      <p>
-        <ButtonLink href={href}>{messages.sendPapers}</ButtonLink>
-      </p>
-    </>
-  ) : (
-    <ConfirmStep
-      action={pagePathname(pageContext)}
-      submitLabel={messages.submit(left)}
-      back={{ href, label: messages.papers }}
-    >
-      <p>{messages.submitNext}</p>
-      {pending.length > 0 && !willBeSubmitted(press?.status) && <p>{submitMessages[language].press.invite}</p>}
-      <InformNominee />
-    </ConfirmStep>
   );
 }
 

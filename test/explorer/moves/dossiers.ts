@@ -155,6 +155,7 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
   };
   const replacing = await browser.open(`/nominations/${id}/files?replace=minutes`);
   await cutUpload(play, browser, replacing, async () => {
+    await play.settle();
     const { version = 0, dossierVersion } = world.records.find("nomination", id) ?? {};
     const nonce = replacing.main.querySelector("[name=nonce]")?.getAttribute("value") ?? "";
     const url = new URL(`/nominations/${id}/submit`, replacing.url);

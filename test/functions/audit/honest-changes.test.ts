@@ -105,6 +105,20 @@ describe("the pages of a document", () => {
       await upload(4);
     },
   };
+
+  it("verify during and after a replacement that was cut, and after a page is put back", async () => {
+    const ofBatch = (index: number) => `/replace/all/${index}/of/3/${anId("f", 9)}`;
+    await upload(4, ofBatch(2));
+    await upload(5, ofBatch(0));
+    expect(await differences()).toEqual([]);
+    await upload(6, ofBatch(1));
+    const [page] = await listPages();
+    await post({ remove: page!.id });
+    await post({ restore: page!.id });
+    expect((await listPages()).map(({ name }) => name)).toEqual(["5.png", "6.png", "4.png"]);
+    expect(await differences()).toEqual([]);
+  });
+
   const doEverything = async () => {
     for (const action of Object.values(actions)) await action();
     await post({ turn: second, to: "180" });

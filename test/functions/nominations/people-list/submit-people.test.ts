@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { submitWaiting } from "#functions/jobs/submit-waiting.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
 import { collectListFiles } from "#functions/nominations/documents/collect-list-files.handler.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
@@ -37,8 +38,8 @@ const createDrafts = async (people: number) => {
 };
 
 /** Simulates the upload of a document and runs the file check on it. */
-const receiveUpload = async (id: string, slot: Slot) => {
-  const key = `incoming/${id}/${slot}/f-0123456789abcdef`;
+const receiveUpload = async (id: string, slot: Slot, suffix = "") => {
+  const key = `incoming/${id}/${slot}/f-0123456789abcdef${suffix}`;
   uploads.set(`${key} v1`, { bytes: new Uint8Array(9), name: `${slot}.pdf` });
   const found = { outcome: "accepted", type: "pdf", mediaType: "application/pdf" } as const;
   const inspector = () => Promise.resolve({ ...found, sha256: "b".repeat(64), size: 9, pages: 2 });
@@ -71,6 +72,26 @@ describe("submitting a people list", () => {
     addPage(drafts[0]!.id);
     await lists.request("hoa", path, {});
     expect((await lists.request("hoa", path)).headings[0]).toBe("Đã nộp 1 hồ sơ");
+  });
+
+  it("is submitted neither by the sweep nor by the officer if the check shows that a paper lacks a page", async () => {
+    const { path, id } = await createDrafts(1);
+    await receiveUpload(id, "achievement-report");
+    const suffix = "/0/of/2/f-2123456789abcdef";
+    deps.uploadInbox.add(`incoming/${id}/submission-letter/f-0123456789abcdef${suffix}`, "v1");
+    await lists.request("hoa", path, {});
+    await receiveUpload(id, "submission-letter", suffix);
+
+    const steps = {
+      attempt: (_name: string, run: () => unknown) => run(),
+      attemptEach: () => Promise.resolve(),
+      isOutOfTime: () => false,
+    };
+    await submitWaiting(deps, steps as never);
+    expect(await deps.peopleLists.find(id)).toMatchObject({ state: "drafted", press: { stoppedAt: deps.clock.now() } });
+    await lists.request("hoa", path, {});
+    const { headings } = await lists.request("hoa", path);
+    expect(headings).toEqual(expect.arrayContaining(["Tờ trình: còn thiếu 1 tệp", "Đã lập 1 hồ sơ"]));
   });
 
   it("submits all drafts together, with shared documents and a single receipt email", async () => {

@@ -156,6 +156,16 @@ it("is not issued while a page is being checked", async () => {
   expect((await request({})).body).not.toContain("trang-2.jpg");
 });
 
+it("is not issued while its minutes lack a page, until they are called complete", async () => {
+  const page = anAcceptedFile(id, "minutes", { expected: 2 });
+  await submissions.save((await submissions.find(id))!, [page]);
+  const post = (fields: Record<string, string>) => request({ method: "POST", form: new URLSearchParams(fields) });
+  const { status, body } = await post({ how: "scan" });
+  expect([status, body]).toEqual([409, expect.stringContaining("còn thiếu 1 tệp")]);
+  await post({ finish: page.id });
+  expect((await request({})).body).not.toContain("còn thiếu 1 tệp");
+});
+
 it("is not issued with a signed PDF that the store has lost", async () => {
   const submission = (await submissions.find(id))!;
   const removed = (await submissions.listFiles(id)).map((file) => ({ ...file, removed: true }));

@@ -166,6 +166,17 @@ it("records no answer while a page is being checked, and keeps what was typed", 
   expect(await deps.submissions.listAnswers(id)).toHaveLength(1);
 });
 
+it("records no answer whose scan lacks a page, until it is called complete", async () => {
+  const { id, nomination } = await sendProposal(83);
+  const page = anAcceptedFile(id, "evidence", { expected: 2 });
+  await deps.submissions.save((await deps.submissions.find(id))!, [page]);
+  const { status, body } = await deps.request("lan", id, answerFields(nomination.id));
+  expect([status, body]).toEqual([409, expect.stringContaining("còn thiếu 1 tệp")]);
+  await deps.request("lan", id, { fields: { finish: page.id } });
+  await deps.request("lan", id, answerFields(nomination.id));
+  expect(await deps.submissions.listAnswers(id)).toHaveLength(1);
+});
+
 it("packs no bundle while a page of a ballot's minutes is being checked", async () => {
   const { id } = await sendProposal(82);
   const sessionId = anId("s", 82);

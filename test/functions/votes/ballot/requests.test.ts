@@ -211,6 +211,18 @@ describe("a council member's request", () => {
     expect((await ask("council-4")).text).toContain("ocop.pdf");
   });
 
+  it("is not answered while its attachments lack a file, until they are called complete", async () => {
+    await ask("council-2", text);
+    await upload("ocop.pdf");
+    const [page] = await deps.nominations.changeAnswerFiles(id, 1, (files) =>
+      currentFiles(files).map((file) => ({ ...file, expected: 2 })),
+    );
+    const refused = await answer({ to: "1", "answer-1": "Xin gửi kèm." });
+    expect([refused.status, refused.html]).toEqual([409, expect.stringMatching(/còn thiếu 1 tệp.*Xin gửi kèm/su)]);
+    await answer({ finish: page!.id }, "to=1");
+    expect((await answer({ to: "1", "answer-1": "" })).status).toBe(303);
+  });
+
   it("is answered with photos in the order in which they were picked, even if they are checked together", async () => {
     await ask("council-2", text);
     const formKey = (await answer()).hidden("key");

@@ -114,6 +114,17 @@ it("is not sent while a page of its minutes is being checked", async () => {
   expect((await act("can-bo-1", "send")).status).toBe(303);
 });
 
+it("is not sent while its minutes lack a page, until they are called complete", async () => {
+  await start();
+  await record("can-bo-1", ["3", "1", "none"]);
+  const page = anAcceptedFile(id, "minutes", { expected: 3 });
+  await deps.sessions.saveMeeting((await deps.sessions.findMeeting(id))!, { files: [page] });
+  const { status, text } = await act("can-bo-1", "send");
+  expect([status, text]).toEqual([409, expect.stringContaining("còn thiếu 2 tệp")]);
+  await open("can-bo-1", { finish: page.id });
+  expect((await act("can-bo-1", "send")).status).toBe(303);
+});
+
 it("counts a meeting's result once the reviewer confirms it, and tells the members", async () => {
   await start();
   expect([await blocTasks("can-bo-1"), await blocTasks("can-bo-2"), await blocTasks("lan")]).toEqual([

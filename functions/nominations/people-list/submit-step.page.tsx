@@ -1,0 +1,63 @@
+import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
+import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { slots } from "#schemas/catalogue/documents/slots.ts";
+import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
+import type { UploadStatus } from "../documents/files.rules.ts";
+import { ReturnElsewhereNotice } from "../documents/reuse/reuse.page.tsx";
+import type { SlotEntry } from "../dossier/checklist.rules.ts";
+import { InformNominee } from "../submit/inform-nominee.page.tsx";
+import { submitMessages } from "../submit/submit.messages.ts";
+import { type SubmitAttemptNotice, willBeSubmitted } from "../submit/timely-attempt.rules.ts";
+import { bySheetMessages } from "./people-list.messages.ts";
+import { hasSentDocuments } from "./people-list.rules.ts";
+
+type Props = {
+  /** The documents shared by everyone on the list. */
+  readonly papers: readonly SlotEntry[];
+  readonly uploadStatus: UploadStatus;
+  /** Why other dossiers were returned for these very papers. */
+  readonly returnsElsewhere?: readonly ReturnElsewhere[];
+  readonly press?: SubmitAttemptNotice;
+  /** How many drafts it would submit. */
+  readonly left: number;
+};
+
+/** Renders the button that submits a list, or the way to the papers that it lacks. */
+export const SubmitStep = (props: Props) => (
+  <>
+    {props.returnsElsewhere?.map((cause) => (
+      <ReturnElsewhereNotice cause={cause} />
+    ))}
+    <SubmitButton {...props} />
+  </>
+);
+
+function SubmitButton({ papers, left, uploadStatus: { pending }, press }: Props) {
+  const pageContext = usePageContext();
+  const { language } = pageContext;
+  const messages = bySheetMessages[language];
+  const href = `${pagePathname(pageContext)}/files`;
+  const needed = papers
+    .filter(({ required, unfinished }) => required || unfinished)
+    .map(({ slot }) => slots[slot][language]);
+  return !hasSentDocuments(papers, pending) ? (
+    <>
+      <p>{messages.papersFirst(needed.join("; "))}</p>
+      <p>
+        <ButtonLink href={href}>{messages.sendPapers}</ButtonLink>
+      </p>
+    </>
+  ) : (
+    <ConfirmStep
+      action={pagePathname(pageContext)}
+      submitLabel={messages.submit(left)}
+      back={{ href, label: messages.papers }}
+    >
+      <p>{messages.submitNext}</p>
+      {pending.length > 0 && !willBeSubmitted(press?.status) && <p>{submitMessages[language].press.invite}</p>}
+      <InformNominee />
+    </ConfirmStep>
+  );
+}
