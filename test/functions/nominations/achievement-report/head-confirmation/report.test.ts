@@ -107,6 +107,17 @@ it("generates the letter from the merit line alone, if the unit uploaded its rep
   ]);
 });
 
+it("does not show the head a merit line that was typed after he confirmed", async () => {
+  await callPage(describeNomination, answers);
+  await callPage(manageReportConfirmation, director);
+  const [token = ""] = tokens();
+  await openLink(token, { ...readSeenFields(await openLink(token)), consent: "yes" });
+  await callPage(describeNomination, { part: "merit", merit: "Liên kết 45 hộ nuôi ong" });
+
+  expect((await deps.nominations.find(id))?.merit).toBe("Liên kết 45 hộ nuôi ong");
+  expect((await openLink(token)).text).not.toContain("nuôi ong");
+});
+
 describe("a draft with the unit's own letter", () => {
   const letter = anAcceptedFile(id, "submission-letter");
   const saveFile = async (file: typeof letter) => {
