@@ -1,4 +1,11 @@
-import { Email, Line, LocalDate } from "#schemas/primitives.ts";
+import { Email, LocalDate } from "#schemas/primitives.ts";
+import {
+  normaliseTyped,
+  phoneExtension,
+  phoneSeparator,
+  toPhone,
+  withoutPhoneLabel,
+} from "#schemas/values/typed-text.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 
 /** How typed text was read. `readings` are unambiguous spellings of what the user may have meant. */
@@ -8,9 +15,6 @@ export type Reading =
   | { readonly kind: "invalid" };
 
 const invalid: Reading = { kind: "invalid" };
-
-/** NFKC turns the full-width digits and signs of some phone keyboards into ASCII. */
-const normalise = (text: string): string => Line.parse(text).normalize("NFKC").toLowerCase();
 
 function suggest(readings: readonly (string | undefined)[]): Reading {
   const distinct = [...new Set(readings.filter((reading) => reading !== undefined))];
@@ -34,7 +38,7 @@ const monthNames = "jan feb mar apr may jun jul aug sep oct nov dec".split(" ");
  * date are queried.
  */
 export function readDate(text: string): Reading {
-  const numeric = normalise(text)
+  const numeric = normaliseTyped(text)
     .replace(/^(?:thứ \S+|chủ nhật|[a-z]+day),? /u, "")
     .replace(/^\D+, (?=ngày )/u, "")
     .replace(/ 0?0:00(?::00)?$/u, "")
@@ -64,7 +68,7 @@ const fullStopPattern = /(?<=^(?:\d+|mrs?|ms|dr|ts|ths)|@\S+\.(?:vn|com(?! ?\. ?
  */
 export function readEmail(text: string): Reading {
   if (text.length > maxEmailInputChars) return invalid;
-  const addresses = normalise(text)
+  const addresses = normaliseTyped(text)
     .replaceAll("mailto:", "")
     .replaceAll(/ ?@ ?/gu, "@")
     .replaceAll(fullStopPattern, " ")
@@ -86,13 +90,6 @@ export function readEmail(text: string): Reading {
   return corrected === value ? { kind: "value", value } : suggest([corrected]);
 }
 
-function toPhone(text: string): string | undefined {
-  const digits = text.replaceAll(/[ .()–-]/gu, "").replace(/^00/u, "+");
-  const national = /^(?:\+?840?|0)?([35789]\d{8}|2\d{9})$/u.exec(digits)?.[1];
-  if (national !== undefined) return `0${national}`;
-  return /^(?:\+(?!84)[1-9]\d{7,14}|1[89]00\d{4,6})$/u.test(digits) ? digits : undefined;
-}
-
 /**
  * Reads a phone number with any grouping, with `+84` or without the leading zero. The value is `0912345678`, or `+…`
  * for another country. Several numbers are queried.
@@ -104,25 +101,9 @@ export function readPhone(text: string): Reading {
   return suggest(input.split(phoneSeparator).map(toPhone));
 }
 
-const phoneSeparator = /[,;/]| - | hoặc | or /u;
-
-const withoutPhoneLabel = (text: string): string =>
-  normalise(text).replace(/^(?:tel|s?đt|dđ|di động|(?:số )?điện thoại)[:. ]*/u, "");
-
-/** Lists the numbers in a text that was stored as typed, as `readPhone` spells them and without an extension. */
-export function listPhones(text: string): string[] {
-  const input = withoutPhoneLabel(text);
-  const whole = toPhone(input) ?? toPhone(input.replace(phoneExtension, "").trim());
-  return whole === undefined ? input.split(phoneSeparator).flatMap((part) => toPhone(part) ?? []) : [whole];
-}
-
-/** "(máy lẻ 102)", "ext. 102" or "(102)" at the end of a text. */
-const phoneExtension =
-  /\(?(?:(?:số )?(?:m[aá]y l[eẻ]|n[oộ]i b[oộ]|nh[aá]nh|lẻ)|ml|ext(?:ension)?|[x#(])[:. ]*\d{1,5}\)?$/u;
-
 /** Whether a text is a phone number followed by an extension. */
 export function hasPhoneExtension(text: string): boolean {
-  const input = normalise(text);
+  const input = normaliseTyped(text);
   return phoneExtension.test(input) && readPhone(input.replace(phoneExtension, "")).kind !== "invalid";
 }
 

@@ -4,10 +4,10 @@
  */
 
 import * as z from "zod";
-import { listPhones } from "#functions/platform/forms/typed-values.rules.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import { Organisation, Person } from "#schemas/registry/registry.ts";
 import { isJoinRequestPending, isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
+import { listPhones } from "#schemas/values/typed-text.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
