@@ -1,7 +1,6 @@
 import type { FileReceipt, TrustedRoots } from "#schemas/audit/signing-keys.ts";
 import type { Decision, DecisionReference, ListedDecision, IssuedFile, IssuedDocument } from "#schemas/decision.ts";
 import type { CopyReplacement, ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
-import type { CopyInspection } from "#schemas/documents/external-signing.ts";
 import type { NumberInYear, ProducedDocument } from "#schemas/documents/produced-document.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { DecisionNumber, Id, Instant, LocalDate } from "#schemas/primitives.ts";
@@ -174,9 +173,3 @@ export type SignedCopyArchive = {
   readonly createViewUrl: (sha256: string, name: string) => Promise<string>;
 };
 
-/** Compares a PDF that was signed elsewhere with the drawn one. `isBlank`: the drawn one has no number and date. */
-export type SignedCopyInspector = (copy: {
-  readonly signed: Uint8Array;
-  readonly drawn: Uint8Array;
-  readonly isBlank: boolean;
-}) => Promise<CopyInspection>;

@@ -20,7 +20,6 @@ import type {
   SigningKeyFingerprintLoader,
   FileReceiptStore,
   SignedCopyArchive,
-  SignedCopyInspector,
 } from "./decisions.ts";
 import type {
   ArchivePacker,
@@ -41,7 +40,7 @@ import type {
 import type { MailRecordStore, Mailer } from "./mail.ts";
 import type { DataFormatStore } from "./migrations.ts";
 import type { NominationStore, PeopleListStore } from "./nominations/nominations.ts";
-import type { SignatureFaultFinder, SignedCopyChecker, SubmissionStore } from "./nominations/submissions.ts";
+import type { SignedCopyChecker, SubmissionStore } from "./nominations/submissions.ts";
 import type { LastCheckStore, LostWorkStore, OperationStore, OwnAllianceStore, VotingKeyProbe } from "./operation.ts";
 import type { AwardRegister } from "./registry/award-register.ts";
 import type { EarlierAwardStore } from "./registry/earlier-awards.ts";
@@ -100,12 +99,10 @@ export type Deps = {
   readonly followUps: FollowUpStore;
   readonly lostWork: LostWorkStore;
   readonly files: DossierFileStore;
-  readonly findSignatureFault: SignatureFaultFinder;
   readonly uploadInbox: UploadInbox;
   readonly webhooks: WebhookStore;
   readonly importedAwards: ImportedAwardStore;
   readonly inspector: FileInspector;
-  readonly inspectSignedCopy: SignedCopyInspector;
   readonly issued: IssuedIndex;
   readonly links: LinkStore;
   /** Stores a link that is opened at once instead of being emailed, and returns its token. */

@@ -35,6 +35,9 @@ export type UploadInbox = {
   readonly readName: (upload: IncomingUpload) => Promise<string>;
   readonly findDropped: (id: Id) => Promise<DroppedUpload | undefined>;
   readonly saveDropped: (upload: DroppedUpload) => Promise<void>;
+  /** How many checks of an upload have begun and not ended. */
+  readonly countCutOffTries: (id: Id) => Promise<number>;
+  readonly saveCutOffTries: (id: Id, count: number) => Promise<void>;
 };
 
 /** Stores uploaded files and creates presigned upload forms and download URLs. */

@@ -4,31 +4,10 @@ import { DecisionNumber, Instant, LocalDate, PositiveInt, Slug, Digest } from ".
 import { Account } from "../registry/registry.ts";
 import { CertificateClaims } from "../submissions/submission-reference.ts";
 import { NumberInYear } from "./produced-document.ts";
-import type { SignatureFault } from "./signature-check.ts";
 
 /** A decision's number and date in the office's register. */
 export const RegisterEntry = z.object({ number: DecisionNumber, date: LocalDate });
 export type RegisterEntry = z.infer<typeof RegisterEntry>;
-
-/** What an uploaded PDF's signatures and pages show. It says nothing about who holds a certificate. */
-export type CopyInspection = {
-  readonly fault: SignatureFault | undefined;
-  readonly isSigned: boolean;
-  /** A signature or time stamp reveals no change, but proves nothing, as with SHA-1. */
-  readonly hasUnconfirmed: boolean;
-  readonly hasAppendedData: boolean;
-  readonly isScan: boolean;
-  /** The pages are not the drawn ones. */
-  readonly hasOtherPages: boolean;
-  /** Something was added to the letterhead of a copy without a number and date. */
-  readonly isFilledIn: boolean;
-  readonly certificates: readonly {
-    readonly claims: CertificateClaims;
-    readonly validFrom: LocalDate;
-    readonly allowsSigning: boolean;
-    readonly isConfirmed: boolean;
-  }[];
-};
 
 /** Something that a reader of a signed copy should know. None prevents its filing. */
 export const CopyFinding = z.object({
@@ -80,6 +59,8 @@ export const Filing = z.object({
   outcome: z.string().optional(),
   /** Only findings about the file. Those about the law, the seat and other decisions are recomputed until confirmation. */
   checked: CheckedCopy.optional(),
+  /** The file's signatures have no problem. Absent before data format 20, so such a file is checked at its confirmation. */
+  isIntact: z.literal(true).optional(),
   signers: z.array(CertificateClaims),
 });
 export type Filing = z.infer<typeof Filing>;

@@ -4,15 +4,17 @@ import * as z from "zod";
 export const maxSignatures = 16;
 
 /** Why nobody may file a digitally signed PDF. */
-export type SignatureFault =
+export const SignatureProblem = z.enum([
   /** A signature does not match the bytes that it covers. */
-  | "broken"
+  "broken",
   /** A program rewrote the file after a signature, which broke that signature and hid it. */
-  | "hidden-signature"
+  "hidden-signature",
   /** The signatures are intact, but a page or an annotation changed after the first one. */
-  | "edited"
-  /** The system cannot tell whether the file was changed. */
-  | "unsupported";
+  "edited",
+  /** The system cannot tell whether the file was changed, or not within its limits. */
+  "unsupported",
+]);
+export type SignatureProblem = z.infer<typeof SignatureProblem>;
 
 /** Why a PDF that is unchanged since its signing is still not confirmed as the signed, drawn paper. */
 export const SignatureDoubt = z.enum([

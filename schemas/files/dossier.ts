@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { SlotSchema } from "../catalogue-codes.ts";
+import { SignedCopyFacts } from "../documents/signed-copy-facts.ts";
 import { DossierTexts } from "../nominations/dossier-texts.ts";
 import { SubmittedScores } from "../nominations/scores.ts";
 import { Digest, Id, Instant, LocalDate, NonNegativeInt, PositiveInt } from "../primitives.ts";
@@ -88,6 +89,8 @@ export const DossierFile = z.discriminatedUnion("state", [
     /** A page of an unfinished replacement. It is not in the dossier, where the old pages still are. */
     held: z.literal(true).optional(),
     thumbnail: Thumbnail.optional(),
+    /** Set on a PDF that was uploaded as the signed copy of a province's paper, from data format 20 on. */
+    copyFacts: SignedCopyFacts.optional(),
     /** The dossier's hash does not cover it. */
     turned: Turn.optional(),
     /**

@@ -54,10 +54,10 @@ export const SubmissionReference = SubmissionCitation.extend({
 export type SubmissionReference = z.infer<typeof SubmissionReference>;
 
 /** What the check of a signed paper found. Without certificates and doubts, the paper is a scan. */
-export type SignatureVerdict = Pick<SubmissionReference, "certificates" | "doubts">;
+export type SignatureSummary = Pick<SubmissionReference, "certificates" | "doubts">;
 
 /** Whether the upload is the drawn PDF itself, with digital signatures. */
-export const isSignedOnDrawnFile = ({ certificates, doubts }: SignatureVerdict): boolean =>
+export const isSignedOnDrawnFile = ({ certificates, doubts }: SignatureSummary): boolean =>
   doubts ? !doubts.includes("not-compared") : certificates.length > 0;
 
 /** A grantor's answer to one nomination. Without `award` it is a refusal. */

@@ -260,13 +260,10 @@ const pdfAdapters: Pick<
   | "sign"
   | "signingKey"
   | "extractDecisionData"
-  | "findSignatureFault"
   | "readSignature"
 > = {
   checkSignedCopy: async (copy) =>
     (await import("#functions/adapters/signature/check-signed-copy.ts")).checkSignedCopy(copy),
-  findSignatureFault: async (pdf, options) =>
-    (await import("#functions/adapters/signature/check-integrity.ts")).findSignatureFault(pdf, options),
   sign: async ({ bytes, at, reason }) => {
     const { signPdf } = await import("#functions/adapters/signature/kms-decision-signer.ts");
     // Makes every signature differ, so that a test can detect a second file.

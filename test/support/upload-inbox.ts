@@ -7,10 +7,16 @@ import { deriveFileId } from "#schemas/files/upload-key.ts";
 export function uploadInboxInMemory() {
   const uploads = new Map<IncomingUpload, string>();
   const dropped = new Map<string, DroppedUpload>();
+  const tries = new Map<string, number>();
   const inbox: UploadInbox = {
     list: (folder) => Promise.resolve([...uploads.keys()].filter(({ key }) => key.startsWith(`incoming/${folder}/`))),
     readName: (upload) => Promise.resolve(uploads.get(upload) ?? ""),
     findDropped: (id) => Promise.resolve(dropped.get(id)),
+    countCutOffTries: (id) => Promise.resolve(tries.get(id) ?? 0),
+    saveCutOffTries: (id, count) => {
+      tries.set(id, count);
+      return Promise.resolve();
+    },
     saveDropped: (upload) => {
       dropped.set(upload.id, upload);
       return Promise.resolve();

@@ -73,6 +73,13 @@ export function createInspectionBudget(limits: InspectionLimits) {
       throw new InvalidFile("decompression-bomb", "ratio");
   };
 
+  /** Charges bytes that were unpacked by other means than `inflate`. */
+  const spendBytes = (length: number): void => {
+    timer.checkCpu();
+    inflated += length;
+    if (inflated > limits.inflatedBytes) throw new InvalidFile("decompression-bomb", "size");
+  };
+
   /** Decompresses a whole part into memory, for parsing. */
   const inflate = (compressed: Uint8Array, format: Format): Buffer => {
     timer.checkCpu();
@@ -137,7 +144,7 @@ export function createInspectionBudget(limits: InspectionLimits) {
     return length;
   };
 
-  return { limits, checkCpu: timer.checkCpu, spend, inflate, measure, measureCharged };
+  return { limits, checkCpu: timer.checkCpu, spend, spendBytes, inflate, measure, measureCharged };
 }
 
 function inflateOrRefuse(decompress: () => Buffer): Buffer {

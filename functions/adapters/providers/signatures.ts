@@ -21,16 +21,6 @@ export const checkSignedCopy = provide(
   () => async (copy) => (await import("../signature/check-signed-copy.ts")).checkSignedCopy(copy),
 );
 
-export const findSignatureFault = provide(
-  "findSignatureFault",
-  () => async (pdf, options) => (await import("../signature/check-integrity.ts")).findSignatureFault(pdf, options),
-);
-
-export const inspectSignedCopy = provide(
-  "inspectSignedCopy",
-  () => async (copy) => (await import("../signature/check-signed-copy.ts")).inspectSignedCopy(copy),
-);
-
 const isSealConfigured = (): boolean => readSetting("SEAL_MODE") === "configured";
 
 const timeAuthorityUrl = (): string => readSetting("TSA_URL");

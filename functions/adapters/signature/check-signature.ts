@@ -1,11 +1,12 @@
-import { createHash, verify, X509Certificate } from "node:crypto";
-import { fromBER } from "asn1js";
-import { Certificate, ContentInfo, SignedData, type SignerInfo } from "pkijs";
+import { createHash, X509Certificate } from "node:crypto";
+import type { SignerInfo } from "pkijs";
 import { reportHandledError } from "#functions/platform/report-failure.ts";
 import { getCommonName, oid } from "./certificates.ts";
 import { createDetachedCmsBuilder } from "./detached-cms.ts";
-import { encodeAttributeValue, readTimeStamp, type TimeStamp } from "./read-time-stamp.ts";
+import { parseBer, toSignedData } from "./parse-ber.ts";
+import { readTimeStamp, type TimeStamp } from "./read-time-stamp.ts";
 import { parsePdfDate } from "./signature-facts.ts";
+import { type Content, digestOf, encodeAttributeValue, isConfirmed, listCertificates, verifySigner } from "./verify-signer.ts";
 
 /** The time stamp on a signature. `valid` covers its integrity only, not whether its authority is trusted. */
 export type SignatureTimeStamp = Pick<TimeStamp, "valid" | "at" | "certificates"> & {
@@ -59,11 +60,8 @@ export async function verifyPdfSignature(pdf: Uint8Array): Promise<SignatureChec
   const contents = Buffer.from(pdf.subarray(range.start, range.end)).toString("latin1");
   if (!/^<(?:[0-9a-f]{2})+>$/u.test(contents)) return invalidResult;
 
-  const signedBytesHash = createHash("sha256")
-    .update(pdf.subarray(0, range.start))
-    .update(pdf.subarray(range.end, range.signedLength));
   try {
-    const cms = await verifyCms(Buffer.from(contents.slice(1, -1), "hex"), signedBytesHash.digest());
+    const cms = await verifyCms(Buffer.from(contents.slice(1, -1), "hex"), listSignedParts(pdf, range));
     const { valid, certificates } = cms;
     return {
       valid,
@@ -112,18 +110,29 @@ export type SignedRange = {
   readonly signedLength: number;
 };
 
-/** Finds every `ByteRange`, ordered by how far it extends into the file. */
+export const listSignedParts = (pdf: Uint8Array, { start, end, signedLength }: SignedRange): Content => [
+  pdf.subarray(0, start),
+  pdf.subarray(end, signedLength),
+];
+
+/** Far more than a file may have. */
+const maxRanges = 100;
+
+/** Finds each `ByteRange`, ordered by how far it extends into the file. */
 export function findByteRanges(pdf: Uint8Array): SignedRange[] {
   const text = Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length).toString("latin1");
   // Signing software reserves room for the numbers, and pads them with spaces or leading zeros.
   const byteRangePattern = /\/ByteRange\s*\[\s*\+?0+\s+\+?(\d+)\s+\+?(\d+)\s+\+?(\d+)\s*\]/gu;
-  return [...text.matchAll(byteRangePattern)]
+  return text
+    .matchAll(byteRangePattern)
     .map(([, start, end, length]) => ({
       start: Number(start),
       end: Number(end),
       signedLength: Number(end) + Number(length),
     }))
     .filter(({ start, end, signedLength }) => start < end && signedLength <= pdf.length)
+    .take(maxRanges)
+    .toArray()
     .sort((a, b) => a.signedLength - b.signedLength);
 }
 
@@ -158,18 +167,15 @@ type CmsVerification = {
 };
 
 /**
- * Verifies a CMS signature over a SHA-256 digest. Throws if it cannot be parsed. The CMS must match this application's
+ * Verifies a CMS signature that uses SHA-256. Throws if it cannot be parsed. The CMS must match this application's
  * encoding byte for byte, followed only by zeros, because a change to its unsigned parts would otherwise go undetected.
  */
-async function verifyCms(padded: Uint8Array, digest: Uint8Array): Promise<CmsVerification> {
-  const parsed = fromBER(Uint8Array.from(padded));
-  const cms = padded.subarray(0, parsed.result.blockLength);
-  const content = new ContentInfo({ schema: parsed.result });
-  const signed = new SignedData({ schema: content.content });
+async function verifyCms(padded: Uint8Array, content: Content): Promise<CmsVerification> {
+  const parsed = parseBer(padded);
+  const cms = padded.subarray(0, parsed.blockLength);
+  const signed = toSignedData(parsed);
   const [info] = signed.signerInfos;
-  const chain = (signed.certificates ?? [])
-    .filter((entry) => entry instanceof Certificate)
-    .map((entry) => Buffer.from(entry.toSchema().toBER()));
+  const chain = listCertificates(signed).map((entry) => Buffer.from(entry.toSchema().toBER()));
   const [leaf, ...intermediates] = chain;
   if (!info?.signedAttrs || !leaf) throw new TypeError("CMS lacks signed attributes or a certificate");
 
@@ -177,14 +183,14 @@ async function verifyCms(padded: Uint8Array, digest: Uint8Array): Promise<CmsVer
   const signature = Buffer.from(info.signature.getValue());
   const stamp = extractTimeStampToken(info);
   const rewritten = await createDetachedCmsBuilder(chain)(
-    digest,
+    digestOf("sha256", content),
     () => Promise.resolve(signature),
     stamp && (() => Promise.resolve(stamp)),
   );
   const valid =
     Buffer.compare(rewritten, cms) === 0 &&
     padded.subarray(cms.length).every((byte) => byte === 0) &&
-    verify("sha256", new Uint8Array(info.signedAttrs.encodedValue), certificate.publicKey, signature);
+    isConfirmed(verifySigner(signed, content));
   const certificates = [certificate, ...intermediates.map((der) => new X509Certificate(der))] as const;
   return { valid, certificates, signature, stamp };
 }

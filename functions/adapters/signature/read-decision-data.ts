@@ -5,10 +5,10 @@ import type { ClaimedDocumentReader, DecisionDataReader } from "#functions/ports
 import type { DrawnContent, DrawnContentReader } from "#functions/ports/documents.ts";
 import { IssuedDocument } from "#schemas/decision.ts";
 import { describeDocumentData } from "#schemas/rules/decisions/produced-document.rules.ts";
-import { createInspectionBudget, defaultInspectionLimits } from "../inspection/inspection-budget.ts";
-import { findPdfObjects } from "../inspection/pdf/pdf-objects.ts";
+import { createInspectionBudget, defaultInspectionLimits, type InspectionBudget } from "../inspection/inspection-budget.ts";
+import { findPdfObjects, type PdfObjects } from "../inspection/pdf/pdf-objects.ts";
 import { hasDictName } from "../inspection/pdf/pdf-reader.ts";
-import { decompressStream } from "../inspection/pdf/pdf-streams.ts";
+import { decompressStream, type PdfStream } from "../inspection/pdf/pdf-streams.ts";
 
 /** Extracts the JSON data embedded in a decision PDF. Returns undefined unless it is that of exactly one decision. */
 export const readDecisionData: DecisionDataReader = (pdf) => {
@@ -32,12 +32,17 @@ const limits = { ...defaultInspectionLimits, inflatedBytes: defaultInspectionLim
 function readAttachedJson(pdf: Uint8Array): unknown[] {
   try {
     const budget = createInspectionBudget(limits);
-    const { streams } = findPdfObjects(Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length), budget);
-    return streams
-      .filter(({ dictionary }) => hasDictName(dictionary, "Type", "EmbeddedFile"))
-      .map((stream): unknown => JSON.parse(new TextDecoder().decode(decompressStream(stream, budget))));
+    const objects = findPdfObjects(Buffer.from(pdf.buffer, pdf.byteOffset, pdf.length), budget);
+    return listAttachments(objects).map((stream) => parseAttachment(stream, budget));
   } catch (error) {
     reportHandledError(error, "Read decision data from PDF");
     return [];
   }
 }
+
+export const listAttachments = ({ streams }: PdfObjects): PdfStream[] =>
+  streams.filter(({ dictionary }) => hasDictName(dictionary, "Type", "EmbeddedFile"));
+
+/** Throws unless the attachment is JSON. */
+export const parseAttachment = (stream: PdfStream, budget: InspectionBudget): unknown =>
+  JSON.parse(new TextDecoder().decode(decompressStream(stream, budget)));

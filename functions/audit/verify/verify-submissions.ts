@@ -1,14 +1,15 @@
-import { checkUploads } from "#functions/nominations/province-submission/check-uploads.ts";
+import { checkFiledUploads } from "#functions/nominations/province-submission/check-uploads.ts";
 import {
   buildSubmissionReference,
   citeSubmission,
 } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { judgeUploads } from "#functions/nominations/province-submission/signed-copy.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import type { SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
+import type { SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
@@ -84,7 +85,7 @@ function compareRenumbering({ nomination, events }: NominationRecord, submission
   }));
 }
 
-function describeSigning({ certificates, doubts }: SignatureVerdict): string {
+function describeSigning({ certificates, doubts }: SignatureSummary): string {
   if (doubts) return `Its digital signatures were checked again, and are not confirmed (${doubts.join(", ")})`;
   return certificates.length === 0
     ? "It is a scan, so its signature and seal cannot be checked"
@@ -101,16 +102,15 @@ async function diffFiles(deps: SubmissionDeps, { drawn, issue }: ProvinceSubmiss
   return differences.flat();
 }
 
-async function diffSignatures(deps: SubmissionDeps, { drawn, issue }: ProvinceSubmission) {
+async function diffSignatures(deps: SubmissionDeps, submission: ProvinceSubmission) {
+  const { drawn, issue } = submission;
   if (!issue || (issue.certificates.length === 0 && !issue.doubts)) return [];
   const what = "the submission's signature";
-  const result = await tryReadFile(what, () =>
-    checkUploads(deps, drawn, issue.signed, { at: issue.at, isFiled: true }),
-  );
+  const result = await tryReadFile(what, () => checkFiledUploads(deps, drawn, issue.signed));
   if (result.outcome === "corrupt") return [result.why];
 
-  const { verdict, problem } = result.found;
-  return listDifferences([{ what, recorded: nameVerdict(issue), found: verdict ? nameVerdict(verdict) : problem }]);
+  const { signatures, problem } = judgeUploads(submission, result.found, issue.at);
+  return listDifferences([{ what, recorded: formatStatus(issue), found: signatures ? formatStatus(signatures) : problem }]);
 }
 
-const nameVerdict = ({ doubts }: SignatureVerdict): string => doubts?.join(", ") ?? "verified";
+const formatStatus = ({ doubts }: SignatureSummary): string => doubts?.join(", ") ?? "verified";

@@ -10,7 +10,8 @@ import type {
   Filing,
   RegisterEntry,
 } from "#schemas/documents/external-signing.ts";
-import type { SignatureFault } from "#schemas/documents/signature-check.ts";
+import type { SignatureProblem } from "#schemas/documents/signature-check.ts";
+import { isSigned, isUnsignedOriginal } from "#schemas/documents/signed-copy-facts.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
@@ -22,17 +23,16 @@ import { signingSeat } from "#schemas/work/obligation.ts";
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
 import { composeDecision } from "../document/compose-decision.ts";
 import { type ChangeSinceApproval, hasOtherTerms, listFileFindings } from "./findings.rules.ts";
-import type { CopyRefusal } from "./signing.messages.ts";
+import type { CopyProblem } from "./signing.messages.ts";
 import { type ExternalDecision, earliestDate, findEmbeddedMismatch } from "./signing.rules.ts";
 
 export const copyCheckDependencies = [
+  providers.checkSignedCopy,
   providers.clock,
   // This renderer does not index its files, so nothing is public before the confirmation.
   providers.drawSealedDecision,
   providers.extractDecisionData,
   providers.files,
-  providers.findSignatureFault,
-  providers.inspectSignedCopy,
   providers.issued,
   providers.publicUrl,
   providers.readClaimedDocument,
@@ -131,39 +131,39 @@ export async function loadFindings(
   return { kind, findings: [...reuse, ...findings, ...changes.map((change) => ({ kind: change }))] };
 }
 
-/** Refuses only a PDF that cannot be the signed decision, or was changed after its signing. Every other doubt is a finding. */
+/** Refuses only a PDF that cannot be the signed decision, or was changed after its signing. Anything else is a finding. */
 export async function checkUpload(
   deps: CheckDeps,
   decision: ExternalDecision,
   entry: RegisterEntry,
   upload: AcceptedFile,
   at: Instant,
-): Promise<Pick<Filing, "signers"> & { readonly checked: CheckedCopy; readonly refusal: CopyRefusal | undefined }> {
+): Promise<Pick<Filing, "isIntact" | "signers"> & { readonly checked: CheckedCopy; readonly problem: CopyProblem | undefined }> {
   const signed = await readStored(deps, upload);
   const isSystemFile = deps.readClaimedDocument(signed) !== undefined;
   const embedded = isSystemFile ? deps.extractDecisionData(signed) : undefined;
   const isBlank = embedded?.number === null;
   const drawn = await loadDrawn(deps, decision, isBlank ? undefined : entry);
-  const inspection = await deps.inspectSignedCopy({ signed, drawn, isBlank });
+  const facts = await deps.checkSignedCopy({ signed, drawn, isBlank });
 
-  const { fault, isSigned, certificates } = inspection;
-  const isDownload = !isSigned && (isSystemFile || !inspection.hasOtherPages);
-  const findings = listFileFindings(inspection, { isSystemFile, from: earliestDate(decision), until: toLocalDate(at) });
+  const findings = listFileFindings(facts, { from: earliestDate(decision), until: toLocalDate(at) });
   const mismatch = isSystemFile ? findEmbeddedMismatch(decision, entry, embedded) : undefined;
-  const results = {
-    checked: { kind: isSigned ? "digital" : "scan", findings },
-    signers: listDistinctClaims(certificates.filter(({ isConfirmed }) => isConfirmed).map(({ claims }) => claims)),
-  } as const;
-
-  if (mismatch) return { ...results, refusal: mismatch };
-  if (fault) return { ...results, refusal: fault };
-  return { ...results, refusal: isDownload ? "original" : undefined };
+  return {
+    problem: mismatch ?? facts.problem ?? (isUnsignedOriginal(facts) ? "original" : undefined),
+    checked: { kind: isSigned(facts) || facts.problem ? "digital" : "scan", findings },
+    ...(!facts.problem && { isIntact: true }),
+    signers: listDistinctClaims(facts.signers.filter(({ isConfirmed }) => isConfirmed).map(({ claims }) => claims)),
+  };
 }
 
-/** A copy that was sent for confirmation before data format 19 may have a fault that was not refused then. */
-export async function findWaitingFault(deps: CheckDeps, upload: AcceptedFile): Promise<SignatureFault | undefined> {
+/** A copy that an earlier release sent for confirmation may have a problem that was not refused then. */
+export async function findWaitingProblem(
+  deps: CheckDeps,
+  { filing, upload }: Pick<FiledCopy, "filing" | "upload">,
+): Promise<SignatureProblem | undefined> {
+  if (filing.isIntact) return undefined;
   const signed = await readStored(deps, upload);
-  return deps.findSignatureFault(signed, { isBlank: deps.extractDecisionData(signed)?.number === null });
+  return (await deps.checkSignedCopy({ signed, isBlank: deps.extractDecisionData(signed)?.number === null })).problem;
 }
 
 /** Finds an earlier download with the same text as a new one. Another release may have laid it out differently. */

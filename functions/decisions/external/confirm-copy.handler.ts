@@ -29,7 +29,7 @@ import { loadDecision } from "../record/find-decision.ts";
 import { findWaitingReplacement } from "../replace/answer-replacement.ts";
 import { hasFiledCopy } from "../replace/replacement.rules.ts";
 import { refuseRepeat } from "../restored/refuse-repeat.ts";
-import { copyCheckDependencies, findWaitingFault, loadFindings } from "./check-copy.ts";
+import { copyCheckDependencies, findWaitingProblem, loadFindings } from "./check-copy.ts";
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
 import { ConfirmCopyPage, type ConfirmationState, ConfirmationStatePage } from "./confirm-copy.page.tsx";
 import { summariseFindings } from "./findings.rules.ts";
@@ -239,8 +239,8 @@ async function tryToConfirm(
   if (selectHeld(listed).length > 0) return signing.holdTitle;
   const { pending } = await loadUnrecordedUploads(deps, { ...copy.uploads, isOpen: true });
   if (pending.length > 0) return errors.pending;
-  const fault = await findWaitingFault(deps, upload);
-  if (fault) return signing.refusals[fault];
+  const problem = await findWaitingProblem(deps, copy);
+  if (problem) return signing.refusals[problem];
 
   const confirmer = { personId: person.id, name: person.name, at: deps.clock.now() };
   const refusal = await copy.confirm({ sha256: upload.sha256, size: upload.size, ...checked, confirmer });

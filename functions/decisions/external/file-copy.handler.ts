@@ -36,7 +36,7 @@ import {
 import { ArchivedCopyPage, FileCopyPage, FilingClosedPage } from "./file-copy.page.tsx";
 import { entryForm } from "./signing-forms.rules.ts";
 import { findConfirmers, releaseForIssue, saveSigningStep } from "./signing-steps.ts";
-import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
+import { type CopyProblem, signingMessages } from "./signing.messages.ts";
 import { type SigningDecision, earliestDate, findCurrentUpload, isSigning, uploadOwnerId } from "./signing.rules.ts";
 
 const dependencies = [
@@ -111,7 +111,7 @@ async function serveEntryForm(deps: FilingDeps, request: FilingRequest, decision
   const { language } = request.pageContext;
   const { files, entry: stored } = decision.external;
   const uploadStatus = await loadUploadStatus(deps, request, { ownerId: decision.id, files, isOpen: true });
-  const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyRefusal) => {
+  const show = async (form: StateOf<typeof entryForm>, status: number, refusal?: CopyProblem) => {
     const view = await loadFilingView(deps, request, decision, form);
     return htmlReply(request.pageContext, FileCopyPage, { ...view, decision, form, refusal, uploadStatus }, status);
   };
@@ -214,7 +214,7 @@ async function sendForConfirmation(
   { form, viewer }: FilingRequest,
   decision: SigningDecision,
   entry: RegisterEntry,
-): Promise<CopyRefusal | "saved" | "used-number"> {
+): Promise<CopyProblem | "saved" | "used-number"> {
   const { external } = decision;
   const upload = findCurrentUpload(decision.external);
   if (upload?.sha256 !== form.get("sha256")) return "changed";
@@ -224,8 +224,8 @@ async function sendForConfirmation(
   if (upload.type !== "pdf") return "not-pdf";
 
   const sender = { at: deps.clock.now(), by: Account.parse(viewer.person) };
-  const { refusal, ...results } = await checkUpload(deps, decision, entry, upload, sender.at);
-  if (refusal) return refusal;
+  const { problem, ...results } = await checkUpload(deps, decision, entry, upload, sender.at);
+  if (problem) return problem;
 
   const { askedRole, people } = await findConfirmers(deps, decision, sender);
   if (people.length === 0) return "nobody";

@@ -21,17 +21,17 @@ import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { AwardeeConcernsCard } from "../concerns/awardee-concerns.page.tsx";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption } from "../document/decision-names.rules.ts";
-import { FiledNotice, CopyRefusalNotice, ReturnedNotice, UploadStep } from "./filing-parts.page.tsx";
+import { FiledNotice, CopyProblemNotice, ReturnedNotice, UploadStep } from "./filing-parts.page.tsx";
 import { type ChangeSinceApproval, isWarning } from "./findings.rules.ts";
 import { SigningHoldNotice } from "./hold-notice.page.tsx";
 import type { entryForm } from "./signing-forms.rules.ts";
-import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
+import { type CopyProblem, signingMessages } from "./signing.messages.ts";
 import { type SigningDecision, findCurrentUpload } from "./signing.rules.ts";
 
 type Props = {
   readonly decision: SigningDecision;
   readonly form: StateOf<typeof entryForm>;
-  readonly refusal: CopyRefusal | undefined;
+  readonly refusal: CopyProblem | undefined;
   readonly uploadForm: PresignedUploadForm;
   readonly uploadStatus: UploadStatus;
   readonly listed: readonly AwardeeConcerns[];
@@ -63,7 +63,7 @@ export function FileCopyPage(props: Props) {
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
       <FormProblems form={form} />
-      <CopyRefusalNotice refusal={refusal} />
+      <CopyProblemNotice refusal={refusal} />
       <PageHead
         title={messages.title}
         caption={`${decisionCaption(decision, language)} · ${formatAwardeeCount(decision.awardees, language)}`}

@@ -10,10 +10,10 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import type { CopyFinding, ExternalSigning } from "#schemas/documents/external-signing.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { FindingNotices } from "./findings.page.tsx";
-import { type CopyRefusal, signingMessages } from "./signing.messages.ts";
+import { type CopyProblem, signingMessages } from "./signing.messages.ts";
 import { findCurrentUpload } from "./signing.rules.ts";
 
-export function CopyRefusalNotice({ refusal }: { readonly refusal: CopyRefusal | undefined }) {
+export function CopyProblemNotice({ refusal }: { readonly refusal: CopyProblem | undefined }) {
   const messages = signingMessages[usePageContext().language];
   return refusal ? (
     <Notice kind="problem" title={messages.refusedTitle}>

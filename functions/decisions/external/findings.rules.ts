@@ -1,5 +1,6 @@
 import type { Decision } from "#schemas/decision.ts";
-import type { CopyFinding, CopyInspection } from "#schemas/documents/external-signing.ts";
+import type { CopyFinding } from "#schemas/documents/external-signing.ts";
+import { type SignedCopyFacts, type SigningDays, wasValidDuring } from "#schemas/documents/signed-copy-facts.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -16,28 +17,21 @@ export const summariseFindings = (findings: readonly CopyFinding[]): string => f
 /** These prevent a new copy to sign, but not the filing of a paper that exists. */
 export type ChangeSinceApproval = Extract<CopyFinding["kind"], "former-signer" | "other-terms">;
 
-type FilingFacts = {
-  /** The file embeds this decision's data. */
-  readonly isSystemFile: boolean;
-  /** The days on which the paper can have been signed. The time that a signer claims is the signer's choice. */
-  readonly from: LocalDate;
-  readonly until: LocalDate;
-};
-
 export function listFileFindings(
-  { hasOtherPages, isFilledIn, certificates, isScan, hasAppendedData, hasUnconfirmed }: CopyInspection,
-  { isSystemFile, from, until }: FilingFacts,
+  { pages, embedded, signers, doubts, hasUnverifiedSigner }: SignedCopyFacts,
+  days: SigningDays,
 ): CopyFinding[] {
+  const isSystemFile = embedded !== undefined;
   const found: readonly (readonly [CopyFinding["kind"], boolean])[] = [
-    ["other-file", hasOtherPages && !isSystemFile && !isScan],
-    ["changed-before-signing", hasOtherPages && isSystemFile],
-    ["unsupported-signature", hasUnconfirmed],
-    ["certificate-self-signed", certificates.some(({ claims }) => claims.selfSigned)],
-    ["certificate-usage", certificates.some(({ allowsSigning }) => !allowsSigning)],
-    ["certificate-period", certificates.some(({ claims, validFrom }) => claims.validUntil < from || validFrom > until)],
-    ["scan", hasOtherPages && !isSystemFile && isScan],
-    ["filled-in", isFilledIn],
-    ["data-added", hasAppendedData],
+    ["other-file", pages === "other" && !isSystemFile],
+    ["changed-before-signing", (pages === "other" || pages === "scan") && isSystemFile],
+    ["unsupported-signature", hasUnverifiedSigner || doubts.some((doubt) => doubt !== "saved-again")],
+    ["certificate-self-signed", signers.some(({ claims }) => claims.selfSigned)],
+    ["certificate-usage", signers.some(({ allowsSigning }) => !allowsSigning)],
+    ["certificate-period", signers.some((signer) => !wasValidDuring(signer, days))],
+    ["scan", pages === "scan" && !isSystemFile],
+    ["filled-in", pages === "filled-in"],
+    ["data-added", doubts.includes("saved-again")],
   ];
   return found.flatMap(([kind, isFound]) => (isFound ? { kind } : []));
 }

@@ -10,7 +10,7 @@ import { deskSeat } from "#schemas/work/obligation.ts";
 import { resumeDecisionWorkflow } from "../record/end-decision.ts";
 import type { FiledCopy } from "./check-copy.ts";
 import { signingStepMail } from "./signing.mails.ts";
-import type { CopyRefusal } from "./signing.messages.ts";
+import type { CopyProblem } from "./signing.messages.ts";
 import { isSecondPerson, startSigningStep } from "./signing.rules.ts";
 
 /** A first copy or a replacement that waits for its confirmer, with what each answer does. */
@@ -19,7 +19,7 @@ export type WaitingCopy = FiledCopy & {
   readonly replacementReason?: string;
   readonly uploads: Pick<ExternalSigning, "files"> & { readonly ownerId: string };
   readonly sendBack: (returned: NonNullable<ExternalSigning["returned"]>) => Promise<void>;
-  readonly confirm: (copy: SignedCopy & CheckedCopy) => Promise<CopyRefusal | "used-number" | undefined>;
+  readonly confirm: (copy: SignedCopy & CheckedCopy) => Promise<CopyProblem | "used-number" | undefined>;
 };
 
 type StepDeps = Pick<Deps, "clock" | "decisions" | "mailer" | "publicUrl" | "registry">;

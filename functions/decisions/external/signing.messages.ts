@@ -1,4 +1,4 @@
-import { signatureFaultMessages } from "#functions/nominations/dossier/signature-check.messages.ts";
+import { signatureProblemMessages } from "#functions/nominations/dossier/signature-check.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 
 export const signingMessages = defineMessages({
@@ -65,7 +65,7 @@ export const signingMessages = defineMessages({
       changed: "Tệp vừa được thay hoặc chưa được tải lên. Xin xem lại tệp rồi gửi.",
       "not-pdf": "Tệp này không phải PDF. Xin quét tất cả các trang thành một tệp PDF.",
       original: "Đây là bản tải về, chưa ký. Xin tải lên tệp đã ký số hoặc bản quét đã ký, đóng dấu.",
-      ...signatureFaultMessages.vi,
+      ...signatureProblemMessages.vi,
       "other-decision": "Tệp này là quyết định hoặc văn bản khác. Xin dùng bản đã ký của đúng quyết định này.",
       "other-number":
         "Tệp này in số hoặc ngày khác với số, ngày đã ghi. Nếu quyết định chưa công bố, xin ghi lại cho đúng, hoặc tạo lại bản để ký.",
@@ -140,7 +140,7 @@ export const signingMessages = defineMessages({
       changed: "The file has just been replaced, or is missing. Check it, then send.",
       "not-pdf": "This file is not a PDF. Scan all pages into one PDF.",
       original: "This is the unsigned download. Upload the digitally signed file, or a scan of the signed paper.",
-      ...signatureFaultMessages.en,
+      ...signatureProblemMessages.en,
       "other-decision": "This file is another decision or document. Upload the signed copy of this decision.",
       "other-number":
         "This file bears another number or date than was entered. If the decision is not published yet, correct them, or make the copy again.",
@@ -153,4 +153,4 @@ export const signingMessages = defineMessages({
   },
 });
 
-export type CopyRefusal = keyof typeof signingMessages.vi.refusals;
+export type CopyProblem = keyof typeof signingMessages.vi.refusals;

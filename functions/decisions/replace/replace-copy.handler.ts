@@ -18,7 +18,7 @@ import { Account } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { checkUpload, copyCheckDependencies, loadFindings } from "../external/check-copy.ts";
 import { findConfirmers } from "../external/signing-steps.ts";
-import type { CopyRefusal } from "../external/signing.messages.ts";
+import type { CopyProblem } from "../external/signing.messages.ts";
 import { findCurrentUpload, uploadOwnerId } from "../external/signing.rules.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { ReplaceCopyPage, replacementForm } from "./replace-copy.page.tsx";
@@ -78,7 +78,7 @@ async function serveReasonForm(deps: ReplaceDeps, request: ReplaceRequest, recor
   const { files, filing } = progress;
   const owner = { ownerId: uploadOwnerId(decision, "replacement"), files, isOpen: !filing };
   const uploadStatus = await loadUploadStatus(deps, request, owner);
-  const show = async (form: StateOf<typeof replacementForm>, status: number, refusal?: CopyRefusal) => {
+  const show = async (form: StateOf<typeof replacementForm>, status: number, refusal?: CopyProblem) => {
     const view = await loadReplacementView(deps, records);
     return htmlReply(pageContext, ReplaceCopyPage, { ...records, ...view, form, refusal, uploadStatus }, status);
   };
@@ -121,7 +121,7 @@ async function sendForConfirmation(
   { form, viewer: { person } }: ReplaceRequest,
   { decision, progress }: Records,
   reason: string,
-): Promise<CopyRefusal | undefined> {
+): Promise<CopyProblem | undefined> {
   const upload = findCurrentUpload(progress);
   if (upload?.sha256 !== form.get("sha256")) return "changed";
   const isRepeated = progress.filing?.by.id === person.id && progress.filing.reason === reason;
@@ -130,7 +130,7 @@ async function sendForConfirmation(
   if (upload.type !== "pdf") return "not-pdf";
 
   const sender = { at: deps.clock.now(), by: Account.parse(person) };
-  const { refusal: problem, ...results } = await checkUpload(deps, decision, decision, upload, sender.at);
+  const { problem, ...results } = await checkUpload(deps, decision, decision, upload, sender.at);
   const { current } = await loadFiledCopies(deps, decision);
   const refusal = problem ?? findReplacementRefusal(current, { ...results.checked, sha256: upload.sha256 });
   if (refusal) return refusal;

@@ -15,8 +15,8 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { confirmCopyMessages } from "../external/confirm-copy.messages.ts";
-import { FiledNotice, CopyRefusalNotice, ReturnedNotice, UploadStep } from "../external/filing-parts.page.tsx";
-import { type CopyRefusal, signingMessages } from "../external/signing.messages.ts";
+import { FiledNotice, CopyProblemNotice, ReturnedNotice, UploadStep } from "../external/filing-parts.page.tsx";
+import { type CopyProblem, signingMessages } from "../external/signing.messages.ts";
 import { findCurrentUpload } from "../external/signing.rules.ts";
 import { ReplacementList } from "./replacement-list.page.tsx";
 import { replacementMessages } from "./replacement.messages.ts";
@@ -32,7 +32,7 @@ type Props = {
   readonly progress: ReplacementProgress;
   readonly replacements: readonly PublishedReplacement[];
   readonly form: StateOf<typeof replacementForm>;
-  readonly refusal: CopyRefusal | undefined;
+  readonly refusal: CopyProblem | undefined;
   /** Undefined while a filed copy waits. */
   readonly uploadForm: PresignedUploadForm | undefined;
   readonly uploadStatus: UploadStatus;
@@ -51,7 +51,7 @@ export function ReplaceCopyPage(props: Props) {
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
       <FormProblems form={form} />
-      <CopyRefusalNotice refusal={props.refusal} />
+      <CopyProblemNotice refusal={props.refusal} />
       <PageHead title={messages.title} caption={formatShortCitation(decision)} lead={messages.lead} />
       <PendingUploads status={uploadStatus} />
       {progress.awaitsSigning && <Notice kind="done" title={confirmCopyMessages[language].states.replaced} />}

@@ -1,23 +1,21 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/serving/step.ts";
-import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { FileCheckResult, ReceivedFile } from "#schemas/files/received-file.ts";
 import { deriveFileId } from "#schemas/files/upload-key.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { parseIdKind } from "#schemas/values/id-kind.ts";
-import { submissionSlots } from "../province-submission/province-submission.rules.ts";
 import { inspectAndStoreUpload } from "./inspect-upload.ts";
+import { choosePdfCheck } from "./pending/check-on-arrival.ts";
 import { receiveOpinionScan } from "./receive-scan.ts";
 import { loadUploadDestination } from "./upload-destination.ts";
 
 const dependencies = [
+  providers.checkSignedCopy,
   providers.clock,
   providers.decisions,
   providers.hasher,
   providers.earlierAwards,
   providers.files,
-  providers.findSignatureFault,
   providers.inspector,
   providers.nominations,
   providers.opinionScans,
@@ -62,8 +60,8 @@ async function receiveDocument(
   if (uploaded === undefined) return { outcome: "ignored" };
 
   const { nominationId, slot, formId, index, size, abandons, replaces } = target;
-  const checksSignatures = isCheckedOnArrival(nominationId, slot);
-  const inspection = await inspectAndStoreUpload(deps, nominationId, id, uploaded, { checksSignatures });
+  const checkPdf = choosePdfCheck(deps, target, destination.drawn);
+  const inspection = await inspectAndStoreUpload(deps, nominationId, id, uploaded, checkPdf);
 
   const sentAt = typeof uploaded === "object" ? uploaded.sentAt : undefined;
   const batch = {
@@ -76,16 +74,6 @@ async function receiveDocument(
   };
   const received = { receivedAt: deps.clock.now(), removed: false, batch };
   return destination.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
-}
-
-/**
- * Whether an upload's digital signatures are checked here. A dossier's papers stay unchecked, and the signed copy of a
- * drawn paper is checked when it is filed, together with its pages.
- */
-function isCheckedOnArrival(ownerId: Id, slot: Slot): boolean {
-  const kind = parseIdKind(ownerId);
-  if (kind === "submission") return slot !== submissionSlots.signed;
-  return kind === "earlier-award" || kind === "meeting" || kind === "session";
 }
 
 /** Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may be opened. */

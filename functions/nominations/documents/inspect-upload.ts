@@ -4,6 +4,7 @@ import type { UploadedFile } from "#functions/ports/files.ts";
 import { type AcceptedFile, FileType, maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { mediaTypes } from "#schemas/files/inspection.ts";
 import type { Id } from "#schemas/primitives.ts";
+import { countingTries } from "./pending/count-tries.ts";
 
 /** Why an upload was refused without being read. Its name and true size are then unknown. */
 export type EarlyRefusalReason = "too-large" | "malware" | "not-scanned";
@@ -14,7 +15,7 @@ type NameAndSize = { readonly name: string; readonly size: number };
 export type InspectedUpload =
   | (NameAndSize & { readonly state: "accepted" } & Pick<
         AcceptedFile,
-        "type" | "mediaType" | "sha256" | "pages" | "key" | "versionId" | "thumbnail"
+        "type" | "mediaType" | "sha256" | "pages" | "key" | "versionId" | "thumbnail" | "copyFacts"
       >)
   | (NameAndSize & {
       readonly state: "refused";
@@ -22,16 +23,16 @@ export type InspectedUpload =
       readonly details: string[];
     });
 
-/**
- * Inspects an upload's content and, if it passes, stores exactly the bytes that were inspected. With
- * `checksSignatures`, a PDF that was changed after its digital signature does not pass.
- */
+/** Checks a PDF that has passed the inspection. Returns a reason to refuse it, or what to store with it. */
+export type PdfCheck = (pdf: Uint8Array) => Promise<{ readonly reason?: string } & Pick<AcceptedFile, "copyFacts">>;
+
+/** Inspects an upload's content and, if it passes, stores exactly the bytes that were inspected. */
 export async function inspectAndStoreUpload(
-  { files, findSignatureFault, inspector }: Pick<Deps, "files" | "findSignatureFault" | "inspector">,
+  deps: Pick<Deps, "files" | "inspector" | "uploadInbox">,
   ownerId: Id,
   fileId: Id,
   uploaded: UploadedFile | EarlyRefusalReason,
-  { checksSignatures = false } = {},
+  checkPdf?: PdfCheck,
 ): Promise<InspectedUpload> {
   if (typeof uploaded !== "object") {
     const name = sanitiseFileName("");
@@ -40,20 +41,15 @@ export async function inspectAndStoreUpload(
 
   const { bytes } = uploaded;
   const nameAndSize = { name: sanitiseFileName(uploaded.name), size: bytes.length };
-  const inspection = await inspector({ bytes, declaredType: findDeclaredType(uploaded) });
+  const inspection = await countingTries(deps, fileId, () => inspectContent(deps, uploaded, checkPdf));
+  if (inspection === "given-up") return { ...nameAndSize, state: "refused", reason: "timed-out", details: [] };
   if (inspection.outcome === "refused") {
     const { reason, details = [] } = inspection;
     return { ...nameAndSize, state: "refused", reason, details };
   }
 
-  const { type, mediaType, sha256, pages, thumbnail } = inspection;
-  const fault = checksSignatures && type === "pdf" ? await findSignatureFault(bytes) : undefined;
-  if (fault) {
-    const reason = fault === "unsupported" ? "unreadable-signature" : "changed-after-signing";
-    return { ...nameAndSize, state: "refused", reason, details: [] };
-  }
-
-  const stored = await files.save(ownerId, fileId, bytes, mediaType);
+  const { type, mediaType, sha256, pages, thumbnail, copyFacts } = inspection;
+  const stored = await deps.files.save(ownerId, fileId, bytes, mediaType);
   const name = fileNameForType(uploaded.name, type);
   return {
     ...nameAndSize,
@@ -64,8 +60,18 @@ export async function inspectAndStoreUpload(
     sha256,
     pages,
     ...(thumbnail && { thumbnail }),
+    ...(copyFacts && { copyFacts }),
     ...stored,
   };
+}
+
+async function inspectContent({ inspector }: Pick<Deps, "inspector">, uploaded: UploadedFile, checkPdf?: PdfCheck) {
+  const { bytes } = uploaded;
+  const inspection = await inspector({ bytes, declaredType: findDeclaredType(uploaded) });
+  if (inspection.outcome === "refused") return inspection;
+
+  const { reason, copyFacts } = checkPdf && inspection.type === "pdf" ? await checkPdf(bytes) : {};
+  return reason === undefined ? { ...inspection, copyFacts } : { outcome: "refused" as const, reason, details: [] };
 }
 
 /** S3 keeps no media type of a form's file, so only its name says what the sender took it for. */

@@ -7,12 +7,13 @@ import type { FileCheckResult } from "#schemas/files/received-file.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { type InspectedUpload, inspectAndStoreUpload, type EarlyRefusalReason } from "./inspect-upload.ts";
+import { refuseOnArrival } from "./pending/check-on-arrival.ts";
 
 type OpinionUploadTarget = NonNullable<ReturnType<DossierFileStore["parseOpinionKey"]>>;
 
 /** Inspects a scanned written opinion and stores it for its voter while the session is open. Idempotent. */
 export async function receiveOpinionScan(
-  deps: Pick<Deps, "clock" | "files" | "findSignatureFault" | "inspector" | "opinionScans" | "sessions">,
+  deps: Pick<Deps, "checkSignedCopy" | "clock" | "files" | "inspector" | "opinionScans" | "sessions" | "uploadInbox">,
   { sessionId, personId, uploadedBy, isExtraPage }: OpinionUploadTarget,
   id: Id,
   event: { readonly key: string; readonly versionId: string },
@@ -30,7 +31,7 @@ export async function receiveOpinionScan(
   if (uploaded === undefined) return { outcome: "ignored" };
 
   const inspected = refuseWordFiles(
-    await inspectAndStoreUpload(deps, sessionId, id, uploaded, { checksSignatures: true }),
+    await inspectAndStoreUpload(deps, sessionId, id, uploaded, refuseOnArrival(deps, "any")),
   );
   const received: OpinionScan = {
     sessionId,

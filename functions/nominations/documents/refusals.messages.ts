@@ -5,7 +5,7 @@ import type { Language } from "#schemas/primitives.ts";
 
 /** Why a file was refused, and what the user can do about it. */
 type FileRefusalText = { readonly why: string; readonly next: string };
-type SignatureReason = "changed-after-signing" | "unreadable-signature";
+type SignatureReason = "changed-after-signing" | "unreadable-signature" | "other-paper";
 type Reasons = Readonly<
   Record<
     FileRefusalReason | SignatureReason | "too-many-files" | "dossier-full" | "not-a-scan" | "web-page",
@@ -103,6 +103,10 @@ const reasons = defineMessages<Reasons>({
     "unreadable-signature": {
       why: "Hệ thống không kiểm tra được tệp có bị sửa sau khi ký số hay không.",
       next: "Quét hoặc chụp bản giấy của văn bản, rồi gửi lại.",
+    },
+    "other-paper": {
+      why: "Đây là một văn bản khác do hệ thống soạn, không phải văn bản cần tải lên ở mục này.",
+      next: "Xin xem có chọn nhầm tệp không, rồi gửi đúng văn bản.",
     },
     "not-a-scan": {
       why: "Đây là tệp Word, không phải bản quét tờ ý kiến đã ký.",
@@ -206,6 +210,10 @@ const reasons = defineMessages<Reasons>({
     "unreadable-signature": {
       why: "The system cannot tell whether the file was changed after it was signed digitally.",
       next: "Scan or photograph the document on paper, and send that.",
+    },
+    "other-paper": {
+      why: "This is another paper that the system drew, not the one that belongs here.",
+      next: "Check which file you chose, and send the right one.",
     },
     "not-a-scan": {
       why: "This is a Word file, not a scan of the signed opinion.",

@@ -28,6 +28,8 @@ type DestinationDeps = Pick<
 type UploadDestination = {
   /** The files received so far. */
   readonly files: readonly DossierFile[];
+  /** The paper whose signed copy the upload should be. */
+  readonly drawn?: ProvinceSubmission["drawn"];
   readonly addFile: (file: DossierFile, replaces?: string) => Promise<FileCheckResult>;
 };
 
@@ -95,6 +97,7 @@ async function loadSubmissionDestination(
   if (!submission || !acceptsUpload(submission, slot)) return undefined;
   return {
     files: await deps.submissions.listFiles(id),
+    ...(slot === submissionSlots.signed && { drawn: submission.drawn }),
     addFile: (file, replaces) => addToSubmission(deps, file, replaces),
   };
 }

@@ -1,8 +1,8 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
-import { maxSignatures, type SignatureDoubt, type SignatureFault } from "#schemas/documents/signature-check.ts";
+import { maxSignatures, type SignatureDoubt, type SignatureProblem } from "#schemas/documents/signature-check.ts";
 
 /** Tells the uploader why a digitally signed file is refused. */
-export const signatureFaultMessages = defineMessages<Readonly<Record<SignatureFault, string>>>({
+export const signatureProblemMessages = defineMessages<Readonly<Record<SignatureProblem, string>>>({
   vi: {
     broken:
       "Chữ ký số không hợp lệ: tệp đã bị sửa sau khi ký, hoặc chữ ký bị hỏng. Xin lấy đúng tệp vừa ký xong, hoặc đề nghị ký lại.",
@@ -10,7 +10,7 @@ export const signatureFaultMessages = defineMessages<Readonly<Record<SignatureFa
       "Một chữ ký số trong tệp đã hỏng, vì tệp được nén hoặc lưu lại bằng phần mềm khác sau khi ký. Xin lấy tệp chưa qua bước đó, hoặc đề nghị ký lại.",
     edited:
       "Sau chữ ký số đầu tiên, trang văn bản đã bị sửa, hoặc có thêm chữ, hình hay ghi chú. Xin lấy tệp chưa bị sửa, hoặc đề nghị ký lại.",
-    unsupported: `Hệ thống không kiểm tra được tệp có bị sửa sau khi ký hay không, vì tệp có cấu trúc hoặc kiểu chữ ký số lạ, hay có hơn ${maxSignatures} chữ ký. Xin đề nghị ký lại bằng phần mềm khác, hoặc gửi bản quét của bản ký tay.`,
+    unsupported: `Hệ thống không kiểm tra được tệp có bị sửa sau khi ký hay không, vì tệp quá phức tạp, có cấu trúc hoặc kiểu chữ ký số lạ, hay có hơn ${maxSignatures} chữ ký. Xin đề nghị ký lại bằng phần mềm khác, hoặc gửi bản quét của bản ký tay.`,
   },
   en: {
     broken:
@@ -19,7 +19,7 @@ export const signatureFaultMessages = defineMessages<Readonly<Record<SignatureFa
       "A digital signature is broken, because another program compressed or rewrote the file after it. Get the file from before that step, or have it signed again.",
     edited:
       "After the first digital signature a page was changed, or text, a picture or a note was added. Get the unchanged file, or have it signed again.",
-    unsupported: `The system cannot tell whether the file was changed after signing, because its structure or kind of signature is unusual, or it has more than ${maxSignatures} signatures. Have it signed with other software, or send a scan of a paper signed by hand.`,
+    unsupported: `The system cannot tell whether the file was changed after signing, because it is too complicated, its structure or kind of signature is unusual, or it has more than ${maxSignatures} signatures. Have it signed with other software, or send a scan of a paper signed by hand.`,
   },
 });
 

@@ -1,74 +1,56 @@
 import { Altered } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { SignedCopyChecker, SignedCopyResult } from "#functions/ports/nominations/submissions.ts";
-import { listDoubts } from "#schemas/documents/signature-check.ts";
-import { isWord } from "#schemas/files/dossier.ts";
-import type { SubmissionFile } from "#schemas/submissions/province-submission.ts";
-import type { SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
-import { type IssueProblem, preventsIssue } from "./submission-forms.rules.ts";
+import type { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import { uploadsOfPart } from "./province-submission.rules.ts";
+import type { CheckedUpload } from "./signed-copy.rules.ts";
 
 type CheckDeps = Pick<Deps, "checkSignedCopy" | "files">;
 
-type CheckOptions = Omit<Parameters<SignedCopyChecker>[0], "signed" | "drawn">;
+type PaperWithFiles = { readonly submission: ProvinceSubmission; readonly files: readonly DossierFile[] };
 
-export type UploadCheck<File> = {
-  /** Why the uploads are not the drawn PDF with digital signatures. A scan has one too. */
-  readonly problem?: IssueProblem;
-  /** Which of several files has the problem. */
-  readonly faultyFile?: File;
-  /** Set if the uploads bear a digital signature and can be filed. */
-  readonly verdict?: SignatureVerdict;
-};
-
-/** Checks the uploads as the signed copy of the drawn document. */
-export async function checkUploads<File extends SubmissionFile>(
+/** Checks a PDF as the signed copy of a drawn paper. */
+export async function checkAgainstDrawn(
   deps: CheckDeps,
   drawn: SubmissionFile,
-  uploads: readonly File[],
-  options: CheckOptions,
-): Promise<UploadCheck<File>> {
-  const [upload] = uploads;
-  if (!upload) return { problem: "missing" };
-
-  const refuse = (problem: IssueProblem, faultyFile: File) =>
-    uploads.length > 1 ? { problem, faultyFile } : { problem };
-  const wordFile = uploads.find(isWord);
-  if (wordFile) return refuse("not-a-scan", wordFile);
-  const drawnCopy = uploads.find(({ sha256 }) => sha256 === drawn.sha256);
-  if (drawnCopy) return refuse("original", drawnCopy);
-
-  const pdfs = uploads.filter(({ type }) => type === "pdf");
-  if (pdfs.length === 0) return { problem: "not-one-pdf" };
-
-  const original = await download(deps, drawn);
-  const check = async (file: SubmissionFile) =>
-    toUploadCheck(await deps.checkSignedCopy({ ...options, signed: await download(deps, file), drawn: original }));
-  return uploads.length === 1 ? check(upload) : checkEach(pdfs, check);
+  signed: Uint8Array,
+  { isFiled = false } = {},
+): Promise<SignedCopyFacts> {
+  return deps.checkSignedCopy({ signed, drawn: await download(deps, drawn), isFiled });
 }
 
-/** Checks one file at a time, because each may have 20 MB. Together they are never the drawn PDF. */
-async function checkEach<File>(
-  pdfs: readonly File[],
-  check: (file: File) => Promise<UploadCheck<never>>,
-): Promise<UploadCheck<File>> {
-  const verdicts: SignatureVerdict[] = [];
-  for (const file of pdfs) {
-    const { problem, verdict } = await check(file);
-    if (problem && preventsIssue(problem, "scan")) return { problem, faultyFile: file };
-    if (verdict) verdicts.push(verdict);
+/**
+ * Checks the uploads that a release before data format 20 stored without their facts. Each result is saved at once, so
+ * that a request which runs out of time does not lose it.
+ */
+export async function checkEarlierUploads(
+  deps: CheckDeps & Pick<Deps, "submissions">,
+  paper: PaperWithFiles,
+): Promise<PaperWithFiles> {
+  let { submission, files } = paper;
+  for (const upload of uploadsOfPart(paper.files, "signed")) {
+    if (upload.type !== "pdf" || upload.copyFacts) continue;
+    const copyFacts = await checkAgainstDrawn(deps, submission.drawn, await download(deps, upload));
+    const checked = { ...upload, copyFacts };
+    submission = await deps.submissions.save(submission, [checked]);
+    files = files.map((file) => (file.id === checked.id ? checked : file));
   }
-  if (verdicts.length === 0) return { problem: "not-one-pdf" };
-
-  const doubts = listDoubts(["not-compared", ...verdicts.flatMap((verdict) => verdict.doubts ?? [])]);
-  return { problem: "not-one-pdf", verdict: { certificates: [], doubts } };
+  return { submission, files };
 }
 
-function toUploadCheck(result: SignedCopyResult): UploadCheck<never> {
-  if (result.outcome === "verified") return { verdict: { certificates: result.certificates } };
-  if (!("doubts" in result)) return { problem: result.outcome };
-
-  const verdict = { certificates: [], doubts: result.doubts };
-  return result.outcome === "unconfirmed" ? { verdict } : { problem: result.outcome, verdict };
+/** Checks a filed paper's files again, one at a time, because each may have 20 MB. */
+export async function checkFiledUploads(
+  deps: CheckDeps,
+  drawn: SubmissionFile,
+  signed: readonly SubmissionFile[],
+): Promise<CheckedUpload[]> {
+  const checked: CheckedUpload[] = [];
+  for (const file of signed) {
+    const bytes = file.type === "pdf" ? await download(deps, file) : undefined;
+    checked.push({ ...file, copyFacts: bytes && (await checkAgainstDrawn(deps, drawn, bytes, { isFiled: true })) });
+  }
+  return checked;
 }
 
 async function download({ files }: CheckDeps, { key, versionId }: SubmissionFile): Promise<Uint8Array> {

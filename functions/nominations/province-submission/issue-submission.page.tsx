@@ -16,7 +16,7 @@ import { isStateAward } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import { isBlankPaper } from "#schemas/submissions/province-submission.ts";
-import type { SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
+import type { SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { ListedConcerns, type NomineeConcerns } from "../concerns/roster.page.tsx";
@@ -46,9 +46,9 @@ export type ListedNominee = NomineeConcerns & { readonly spoilsPaper: boolean };
 type DrawnProps = SummaryProps &
   UnsignedMinutesProps & {
     /** Set if the upload bears a digital signature and can be filed. */
-    readonly verdict: SignatureVerdict | undefined;
+    readonly signatures: SignatureSummary | undefined;
     /** Which of several uploads has the problem. */
-    readonly faultyFile: { readonly name: string } | undefined;
+    readonly problemFile: { readonly name: string } | undefined;
     readonly form: StateOf<typeof issueForm>;
     readonly problem?: IssueProblem | undefined;
     readonly discardConsent?: "missing";
@@ -62,14 +62,14 @@ type DrawnProps = SummaryProps &
 /** Renders a drawn submission: download it, upload the signed copy and the minutes, send it. */
 export function DrawnSubmissionPage(props: DrawnProps) {
   const pageContext = usePageContext();
-  const { submission, verdict, faultyFile, problem, uploadForms, discardConsent = "asked" } = props;
+  const { submission, signatures, problemFile, problem, uploadForms, discardConsent = "asked" } = props;
   const { blank, problems } = getSubmissionMessages(pageContext.language, submission.kind);
   const messages = getIssueMessages(pageContext.language, submission);
   const isBlank = isBlankPaper(submission);
 
   const isAboutList = problem === "number-taken" || problem === "outdated";
   const form = withErrors(props.form, { how: isAboutList && problems[problem] });
-  const prefix = faultyFile ? `${faultyFile.name}: ` : "";
+  const prefix = problemFile ? `${problemFile.name}: ` : "";
   const errors = {
     signed: [
       ...(problem && !isAboutList ? [{ field: "signed-file", message: prefix + problems[problem] }] : []),
@@ -132,8 +132,8 @@ export function DrawnSubmissionPage(props: DrawnProps) {
         <a href={redrawUrl(props)}>{messages.redraw}</a>
       </p>
       {renderUploads("signed")}
-      {verdict && <SignatureFacts verdict={verdict} />}
-      {verdict?.doubts && <p>{signatureDoubtMessages[pageContext.language].canFile}</p>}
+      {signatures && <SignatureFacts signatures={signatures} />}
+      {signatures?.doubts && <p>{signatureDoubtMessages[pageContext.language].canFile}</p>}
       {renderUploads("minutes")}
       <h2>{messages.send}</h2>
       <Form form={form}>

@@ -12,7 +12,7 @@ import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { getStandingNumber, isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { isSignedOnDrawnFile, type SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
+import { isSignedOnDrawnFile, type SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import { loadConcerns } from "../concerns/load-concerns.ts";
@@ -27,7 +27,7 @@ import { discardUpload, loadUploadStatus } from "../documents/pending/pending-up
 import { listUnconfirmedStateTexts } from "../letters/bases.rules.ts";
 import { startWriteBudget } from "./answers/apply-answer.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
-import { checkUploads } from "./check-uploads.ts";
+import { checkEarlierUploads } from "./check-uploads.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { downloadWordPaper, printCertificates, redrawCertificates, type RedrawDeps } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
@@ -40,6 +40,7 @@ import {
   uploadsOfPart,
 } from "./province-submission.rules.ts";
 import { loadOwnSubmission, type SenderRequest, type SubmissionWithFiles } from "./sender.ts";
+import { judgeUploads } from "./signed-copy.rules.ts";
 import { listSpoilingDossiers } from "./spoiled-paper.rules.ts";
 import { type IssueProblem, issueForm, preventsIssue } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
@@ -52,7 +53,7 @@ type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files
  * issue.
  */
 export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promise<Reply> {
-  // Checking the signatures and drawing the certificates use up the request's time too.
+  // Drawing the certificates uses up the request's time too.
   const deadline = startWriteBudget(deps);
   return retryOnConflict(async () => {
     const { query, form, method } = request;
@@ -68,7 +69,7 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
     if (method === "POST" && isBasicEdit(form)) return editUploads(deps, request, own);
     if (form.has("discard")) return discardSubmission(deps, request, own);
     if (submission.state !== "drawn") return followSubmission(deps, request, own);
-    return serveIssueForm(deps, request, own, deadline);
+    return serveIssueForm(deps, request, { ...own, ...(await checkEarlierUploads(deps, own)) }, deadline);
   });
 }
 
@@ -105,7 +106,7 @@ async function discardSubmission(deps: IssueDeps, request: SenderRequest, own: S
   if (submission.state !== "drawn") return reloadPage(request);
 
   if (readConsent(request.form) === "missing") {
-    const { shown } = await loadDrawn(deps, request, own);
+    const { shown } = await loadDrawn(deps, request, { ...own, ...(await checkEarlierUploads(deps, own)) });
     const blank = defineIssueForm(deps, request, submission).blank();
     return showDrawn(deps, request, { ...shown, form: blank, discardConsent: "missing" }, 422);
   }
@@ -150,7 +151,7 @@ async function serveIssueForm(
         by: actorFromSeat(seat),
         through: request.through,
         signed: pinUploads(files, "signed"),
-        ...(shown.verdict ?? { certificates: [] }),
+        ...(shown.signatures ?? { certificates: [] }),
         minutes: pinUploads(files, "minutes"),
       };
       const issuing = await deps.submissions.save({ ...paper, issue, state: "issuing" });
@@ -162,11 +163,9 @@ async function serveIssueForm(
 
 async function loadDrawn(deps: IssueDeps, request: SenderRequest, { submission, files }: SubmissionWithFiles) {
   const uploads = uploadsOfPart(files, "signed");
-  const { problem, faultyFile, verdict } = await checkUploads(deps, submission.drawn, uploads, {
-    at: deps.clock.now(),
-  });
+  const { problem, problemFile, signatures } = judgeUploads(submission, uploads, deps.clock.now());
   const uploadStatus = await loadUploadStatus(deps, request, { ownerId: submission.id, files, isOpen: true });
-  return { shown: { submission, files, uploadStatus, verdict, faultyFile }, uploadProblem: problem };
+  return { shown: { submission, files, uploadStatus, signatures, problemFile }, uploadProblem: problem };
 }
 
 async function findFile(deps: IssueDeps, submission: ProvinceSubmission, files: readonly DossierFile[], name: string) {
@@ -188,8 +187,8 @@ async function findFile(deps: IssueDeps, submission: ProvinceSubmission, files: 
 type DrawnView = {
   readonly submission: ProvinceSubmission;
   readonly files: readonly DossierFile[];
-  readonly verdict: SignatureVerdict | undefined;
-  readonly faultyFile: DossierFile | undefined;
+  readonly signatures: SignatureSummary | undefined;
+  readonly problemFile: DossierFile | undefined;
   readonly uploadStatus: UploadStatus;
   readonly form: StateOf<typeof issueForm>;
   readonly problem?: IssueProblem | undefined;
@@ -212,13 +211,13 @@ async function loadListedConcerns(deps: IssueDeps, submission: ProvinceSubmissio
 }
 
 /**
- * Returns what the next upload of the signed copy replaces. The pages of a scan add up, so only a faulty one gives way.
- * So does a single refused file, or the digitally signed drawn one.
+ * Returns what the next upload of the signed copy replaces. The pages of a scan add up, so only one with a problem
+ * gives way. So does a single refused file, or the digitally signed drawn one.
  */
-function chooseReplaced({ faultyFile, problem, verdict }: DrawnView): string | undefined {
-  if (faultyFile) return faultyFile.id;
+function chooseReplaced({ problemFile, problem, signatures }: DrawnView): string | undefined {
+  if (problemFile) return problemFile.id;
 
-  const isDrawnFile = verdict !== undefined && isSignedOnDrawnFile(verdict);
+  const isDrawnFile = signatures !== undefined && isSignedOnDrawnFile(signatures);
   const isRefused = problem !== undefined && problem !== "not-one-pdf";
   return isDrawnFile || isRefused ? "all" : undefined;
 }

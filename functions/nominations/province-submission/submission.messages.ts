@@ -3,7 +3,7 @@ import type { Language } from "#schemas/primitives.ts";
 import { isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionKind } from "#schemas/submissions/submission-reference.ts";
 import { withCount } from "#schemas/values/plural.ts";
-import { signatureFaultMessages } from "../dossier/signature-check.messages.ts";
+import { signatureProblemMessages } from "../dossier/signature-check.messages.ts";
 
 /** Messages of the pages on which a province prepares and issues its submission. */
 const submissionMessages = defineMessages({
@@ -136,14 +136,16 @@ const submissionMessages = defineMessages({
       "not-one-pdf": "Bản ký số phải là đúng một tệp PDF. Nếu đây là ảnh chụp hoặc gồm nhiều tệp, xin chọn “Cách khác”",
       original: "Đây là bản hệ thống soạn, chưa có chữ ký. Xin trình ký rồi tải lên bản đã ký",
       unsigned: "Tệp này không có chữ ký số. Nếu đây là bản quét, xin chọn “Cách khác”",
-      ...signatureFaultMessages.vi,
-      edited: `${signatureFaultMessages.vi.edited} Văn thư cần ghi số và ngày bằng chức năng ký số, không gõ thêm vào tệp đã ký.`,
+      ...signatureProblemMessages.vi,
+      edited: `${signatureProblemMessages.vi.edited} Văn thư cần ghi số và ngày bằng chức năng ký số, không gõ thêm vào tệp đã ký.`,
       "certificate-period":
-        "Chứng thư số đã hết hạn hoặc chưa có hiệu lực. Xin ký bằng chứng thư còn thời hạn, hoặc gửi bản quét",
+        "Chứng thư số đã hết hạn trước ngày soạn văn bản, hoặc chưa có hiệu lực. Xin ký bằng chứng thư còn thời hạn, hoặc gửi bản quét",
       "certificate-usage":
         "Chứng thư số này không được cấp để ký văn bản. Xin ký bằng chứng thư khác, hoặc gửi bản quét",
       "other-document":
         "Tệp có chữ ký số nhưng không phải tệp PDF ở mục 1. Xin xem có tải nhầm tệp không; nếu đây là tệp chuyển từ Word hoặc bản quét, xin chọn “Cách khác”",
+      "other-list":
+        "Tệp này là một văn bản khác do hệ thống soạn, chẳng hạn bản soạn trước khi sửa danh sách hoặc tệp giấy khen. Xin tải tệp PDF ở mục 1, trình ký rồi tải lên bản đã ký",
       "number-taken": "Số này đã được dùng cho một văn bản khác. Xin sửa số ở mục 1",
       outdated:
         "Có hồ sơ trong danh sách đã có trong văn bản khác, đã thay đổi, đang tạm dừng hoặc không còn được xét. Xin sửa danh sách ở mục 1",
@@ -279,12 +281,14 @@ const submissionMessages = defineMessages({
         "A digitally signed document is exactly one PDF. For photos or several files, choose “Another way”",
       original: "This is the drawn document without a signature. Have it signed, then upload it",
       unsigned: "This file has no digital signature. If it is a scan, choose “Another way”",
-      ...signatureFaultMessages.en,
-      edited: `${signatureFaultMessages.en.edited} The clerk must add the number and date as signatures, not type them into the signed file.`,
-      "certificate-period": "The certificate has expired or is not yet valid. Sign with a valid one, or send a scan",
+      ...signatureProblemMessages.en,
+      edited: `${signatureProblemMessages.en.edited} The clerk must add the number and date as signatures, not type them into the signed file.`,
+      "certificate-period": "The certificate expired before the paper was drawn, or is not yet valid. Sign with a valid one, or send a scan",
       "certificate-usage": "The certificate was not issued for signing. Sign with another one, or send a scan",
       "other-document":
         "The file is signed, but is not the PDF from step 1. Check that it is the right file; if it was made from Word or is a scan, choose “Another way”",
+      "other-list":
+        "This is another paper that the system drew, such as a draft with an earlier list, or the certificates. Download the PDF in step 1, have it signed, and upload that",
       "number-taken": "Another paper has this number. Change it in step 1",
       outdated: "A listed dossier is in another paper, has changed, is on hold or has ended. Change the list in step 1",
     },

@@ -1,12 +1,11 @@
-import type { SignatureDoubt, SignatureFault } from "#schemas/documents/signature-check.ts";
+import type { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
+import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
-import type { CertificateClaims } from "#schemas/submissions/submission-reference.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import type { Lagging, Page } from "../paging.ts";
 
@@ -69,37 +68,15 @@ export type SubmissionStore = {
   readonly listUnsubmitted: (allianceId: string, cursor?: string) => Lagging<Page<UnsubmittedNomination>>;
 };
 
-/** Why a PDF does not count as a digitally signed copy of a drawn document. */
-type SignedCopyProblem =
-  /** The drawn pages without any signature. */
-  | "original"
-  /** Other pages without a digital signature, such as a scan. */
-  | "unsigned"
-  | "certificate-period"
-  | "certificate-usage"
-  | SignatureFault;
-
-export type SignedCopyResult =
-  | { readonly outcome: "verified"; readonly certificates: CertificateClaims[] }
-  /** Both are unchanged since their signing. `unconfirmed` has the drawn pages, and `other-document` has others. */
-  | { readonly outcome: "unconfirmed" | "other-document"; readonly doubts: SignatureDoubt[] }
-  | { readonly outcome: SignedCopyProblem };
-
-/**
- * Checks a PDF that was signed with other software. `verified` says nothing about who issued the certificates, whether
- * they were revoked, or what a signature's picture shows and covers.
- */
-export type SignedCopyChecker = (request: {
+export type SignedCopyRequest = {
   readonly signed: Uint8Array;
-  readonly drawn: Uint8Array;
-  /** The time at which the certificates must be valid. */
-  readonly at: Instant;
-  /** Skips the search for hidden signatures and later edits, which papers filed before data format 19 did not pass. */
+  /** The paper that it should be a copy of, if this system drew one. */
+  readonly drawn?: Uint8Array;
+  /** A later signer may fill in the number and date. */
+  readonly isBlank?: boolean;
+  /** Skips hidden signatures, later edits and the embedded list, because earlier releases filed papers without those. */
   readonly isFiled?: boolean;
-}) => Promise<SignedCopyResult>;
+};
 
-/** Checks only that a PDF is unchanged since its digital signatures, if it has any. With `isBlank`, a later signer may fill in the number and date. */
-export type SignatureFaultFinder = (
-  pdf: Uint8Array,
-  options?: { readonly isBlank: boolean },
-) => Promise<SignatureFault | undefined>;
+/** Checks a PDF that may have been signed with other software, in bounded time and memory. */
+export type SignedCopyChecker = (request: SignedCopyRequest) => Promise<SignedCopyFacts>;

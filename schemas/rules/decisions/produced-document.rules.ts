@@ -39,3 +39,17 @@ export function describeDocumentData(content: unknown): ProducedDocument | undef
   const numbered = { number, year: Number(date?.slice(0, 4)), award, holders };
   return ProducedDocument.safeParse({ ...numbered, kind: holders ? "certificates" : "decision" }).data;
 }
+
+const ListData = z.object({
+  articles: z.array(z.unknown()).optional(),
+  appendix: z.object({ rows: z.unknown().optional(), sections: z.unknown().optional() }).optional(),
+});
+
+/**
+ * Extracts whom a decision or a submission names, and for what. That is the same in a blank paper and in its numbered
+ * redrawing. Returns undefined for any other document.
+ */
+export function extractList(content: unknown): object | undefined {
+  const { articles, appendix } = ListData.safeParse(content).data ?? {};
+  return articles || appendix ? { grant: articles?.[0], ...appendix } : undefined;
+}

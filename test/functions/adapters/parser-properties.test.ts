@@ -10,7 +10,10 @@ import { createInspectionBudget, defaultInspectionLimits } from "#functions/adap
 import { InvalidFile } from "#functions/adapters/inspection/invalid-file.ts";
 import { extractWordText } from "#functions/adapters/inspection/word/word-text.ts";
 import { readZipEntries, readZipEntry } from "#functions/adapters/inspection/zip-entries.ts";
+import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
+import { findByteRanges } from "#functions/adapters/signature/check-signature.ts";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
+import { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
 import { FileInspection } from "#schemas/files/inspection.ts";
 import { aSheet, uploadTable, writeSheets } from "#test/functions/platform/tables/upload-table.ts";
 import { sampleDoc } from "./inspection/doc/doc-content.ts";
@@ -19,6 +22,7 @@ import { makeDoc, makeDocStreams, modifier } from "./inspection/doc/make-doc.ts"
 import { makeJpeg, makePng } from "./inspection/make-images.ts";
 import { makeObjectStream, makePdf, makeStream } from "./inspection/make-pdf.ts";
 import { makeZip, wordParts } from "./inspection/make-zip.ts";
+import { addField, saveAgain, signWithToken } from "./signature/office-signing.ts";
 
 /** Set `FUZZ_SECONDS=10` to run each property for that long with a new seed, and print the counts. */
 const seconds = Number(process.env["FUZZ_SECONDS"] ?? 0);
@@ -133,6 +137,42 @@ for (const [kind, files] of [
     const inspection = await inspectFile({ bytes, declaredType: "" });
     return FileInspection.parse(inspection).outcome;
   });
+
+const drawn = makePdf({
+  3: "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 4 0 R >>",
+  4: makeStream("", Buffer.from("0 0 9 9 re f")),
+});
+const signedTwice = Buffer.from(await signWithToken(await addField(await signWithToken(drawn))));
+const lastSlot = findByteRanges(signedTwice).at(-1)!;
+
+/** The facts must be storable, or the upload's event would fail for ever. */
+const checkCopy = (signed: Uint8Array, isBlank = false) => SignedCopyFacts.parse(checkSignedCopy({ signed, drawn, isBlank }));
+
+property("a signed PDF with other signed bytes never passes for both signatures", mutated(signedTwice), (signed) => {
+  const { problem, signers, doubts } = checkCopy(signed);
+  const parts = [[0, lastSlot.start], [lastSlot.end, signedTwice.length]] as const;
+  const isIntact = parts.every(([from, to]) => signedTwice.subarray(from, to).equals(signed.subarray(from, to)));
+  if (!isIntact) expect(problem !== undefined || signers.length === 0 || doubts.includes("saved-again")).toBe(true);
+  return problem ?? "passed";
+});
+
+property(
+  "a damaged signature is verified or has a problem",
+  mutated(Buffer.from(signedTwice.toString("latin1", lastSlot.start + 1, lastSlot.end - 1).replace(/(00)+$/u, ""), "hex")),
+  (cms) => {
+    const signed = Buffer.from(signedTwice).fill("0", lastSlot.start + 1, lastSlot.end - 1);
+    signed.write(Buffer.from(cms).toString("hex"), lastSlot.start + 1);
+    return checkCopy(signed).problem ?? "passed";
+  },
+);
+
+const update = (await saveAgain(signedTwice)).subarray(signedTwice.length);
+
+property("a damaged update passes only with the drawn pages", fc.tuple(mutated(update), fc.boolean()), ([added, isBlank]) => {
+  const { problem, pages } = checkCopy(Buffer.concat([signedTwice, added]), isBlank);
+  expect(problem ?? pages).toMatch(/^(same|edited|unsupported)$/u);
+  return problem ?? "passed";
+});
 
 const streamSize = fc.oneof(fc.nat(200), fc.integer({ min: 4090, max: 4100 }), fc.nat(70_000));
 const stream = fc

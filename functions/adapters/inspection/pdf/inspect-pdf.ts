@@ -1,20 +1,11 @@
-import { isDeepStrictEqual } from "node:util";
-import { pdfObjectCost, type InspectionBudget } from "../inspection-budget.ts";
+import type { InspectionBudget } from "../inspection-budget.ts";
 import { InvalidFile, assertSafeTrailingData, assertNoHiddenZip } from "../invalid-file.ts";
+import { findDecryptedObjects, openObjectStreams } from "./open-pdf.ts";
 import { findActiveContent } from "./pdf-active-content.ts";
-import { createEmptyPasswordDecryptor } from "./pdf-encryption.ts";
-import { findPdfObjects, type PdfObjects } from "./pdf-objects.ts";
-import {
-  hasDictName,
-  getDictInteger,
-  type PdfDictionary,
-  type PdfValue,
-  skipWhitespace,
-  getDictValue,
-  findTokenEnd,
-} from "./pdf-reader.ts";
+import type { PdfObjects } from "./pdf-objects.ts";
+import { hasDictName, type PdfDictionary, type PdfValue, getDictValue } from "./pdf-reader.ts";
 import { readTrailers } from "./pdf-references.ts";
-import { getStreamFilters, decompressStream, chargeStream } from "./pdf-streams.ts";
+import { getStreamFilters, chargeStream } from "./pdf-streams.ts";
 
 /**
  * Inspects every object of a PDF, including those in object streams, and returns the page count. Throws `InvalidFile`
@@ -26,7 +17,7 @@ export async function inspectPdf(file: Buffer, budget: InspectionBudget): Promis
   assertSafeTrailingData(file.subarray(0, header));
   const bytes = file.subarray(header);
   checkHeaderAndEof(bytes);
-  const objects = decryptIfNeeded(findPdfObjects(bytes, budget), bytes, budget);
+  const { objects } = findDecryptedObjects(bytes, budget);
   await chargeStreams(objects, budget);
   const openedStreams = openObjectStreams(objects, budget);
   const active = findActiveContent(objects, budget);
@@ -41,25 +32,6 @@ function checkHeaderAndEof(bytes: Buffer) {
   if (end < 0) throw new InvalidFile("damaged", "truncated");
   assertSafeTrailingData(bytes.subarray(end + 5));
 }
-
-/** A PDF that only restricts editing or printing is encrypted with the empty password. */
-function decryptIfNeeded(objects: PdfObjects, bytes: Buffer, budget: InspectionBudget): PdfObjects {
-  const references = objects.streams.map(({ dictionary }) => dictionary).filter(isXrefStream);
-  const encryptedTrailers = [...objects.trailers, ...references].filter((trailer) => getDictValue(trailer, "Encrypt"));
-  const [trailer] = encryptedTrailers;
-  if (!trailer) return objects;
-  // PDF viewers disagree on which duplicate definition wins, so all must be identical.
-  const definitions = encryptedTrailers
-    .flatMap(({ entries }) => entries.filter(([key]) => key === "Encrypt"))
-    .flatMap(([, value]) => (value.kind === "reference" ? objects.values(value.number) : [value]));
-  const [encryption] = definitions;
-  const allEqual = definitions.every((definition) => isDeepStrictEqual(definition, encryption));
-  const decrypt = allEqual && encryption && createEmptyPasswordDecryptor(encryption, trailer);
-  if (!decrypt) throw new InvalidFile("encrypted");
-  return findPdfObjects(bytes, budget, decrypt);
-}
-
-const isXrefStream = (dictionary: PdfDictionary) => hasDictName(dictionary, "Type", "XRef");
 
 /** Charges the decompressed size of each stream to the budget. Object streams are charged when they are opened. */
 async function chargeStreams(objects: PdfObjects, budget: InspectionBudget) {
@@ -101,38 +73,4 @@ function countPages(trailers: readonly PdfDictionary[], objects: PdfObjects, bud
   }
   if (pages === 0) throw new InvalidFile("damaged", "no-pages");
   return pages;
-}
-
-/** Registers the objects inside object streams, and returns the object numbers of those streams. */
-function openObjectStreams(objects: PdfObjects, budget: InspectionBudget): ReadonlySet<number> {
-  const opened = new Set<number>();
-  for (const stream of objects.streams) {
-    if (!hasDictName(stream.dictionary, "Type", "ObjStm")) continue;
-    const bytes = decompressStream(stream, budget);
-    const count = getDictInteger(stream.dictionary, "N") ?? -1;
-    const first = getDictInteger(stream.dictionary, "First") ?? -1;
-    if (count < 0 || first < 0 || first > bytes.length) throw new InvalidFile("damaged", "ObjStm");
-    const entries = readObjectIndex(bytes.subarray(0, first), count, budget);
-    for (const [number, offset] of entries) objects.addLocation(number, { bytes, at: first + offset });
-    opened.add(stream.number);
-  }
-  return opened;
-}
-
-function readObjectIndex(bytes: Buffer, count: number, budget: InspectionBudget): [number, number][] {
-  const entries: [number, number][] = [];
-  let position = 0;
-  const next = () => {
-    budget.spend();
-    const start = skipWhitespace(bytes, position);
-    position = findTokenEnd(bytes, start);
-    const value = Number(bytes.toString("latin1", start, position));
-    if (position === start || !Number.isInteger(value)) throw new InvalidFile("damaged", "ObjStm");
-    return value;
-  };
-  for (let index = 0; index < count; index += 1) {
-    budget.spend(pdfObjectCost);
-    entries.push([next(), next()]);
-  }
-  return entries;
 }

@@ -41,7 +41,7 @@ export function findActiveContent(objects: PdfObjects, budget: InspectionBudget)
   const checks = { ...createActionChecks(objects), ...createAttachmentChecks(objects, budget) };
   for (const number of objects.numbers())
     for (const value of objects.values(number)) collectActiveContent(value, checks, found);
-  for (const trailer of objects.trailers) collectActiveContent(trailer, checks, found);
+  for (const { dictionary } of objects.trailers) collectActiveContent(dictionary, checks, found);
 
   for (const { dictionary } of objects.streams)
     if (dictionary.entries.some(([key]) => key === "F" || key === "FFilter")) found.add("ExternalStream");

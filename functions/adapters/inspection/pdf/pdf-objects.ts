@@ -14,12 +14,20 @@ import {
 import { type PdfStream } from "./pdf-streams.ts";
 
 /** The location of an object's value, in the file or in a decompressed object stream. */
-type ObjectLocation = {
+export type ObjectLocation = {
   readonly bytes: Buffer;
   readonly at: number;
+  /** Where in the file the object, or the object stream that holds it, begins and ends. */
+  readonly start: number;
+  readonly end: number;
   /** Set only for objects outside object streams. */
   readonly generation?: number;
+  /** The object's place in its object stream. */
+  readonly index?: number;
 };
+
+/** A trailer's dictionary, and the offset at which it begins. */
+export type PdfTrailer = { readonly start: number; readonly dictionary: PdfDictionary };
 
 /** Decrypts a string or stream that belongs to the given PDF object. */
 export type PdfDecryptor = (
@@ -33,8 +41,11 @@ export type PdfObjects = {
   /** The byte offsets at which objects begin. */
   readonly starts: ReadonlySet<number>;
   readonly streams: readonly PdfStream[];
-  readonly trailers: readonly PdfDictionary[];
+  readonly trailers: readonly PdfTrailer[];
   readonly addLocation: (number: number, location: ObjectLocation) => void;
+  readonly locations: (number: number) => readonly ObjectLocation[];
+  /** Parses one definition of an object, and charges it to the given budget. */
+  readonly read: (number: number, location: ObjectLocation, budget: InspectionBudget) => PdfValue | undefined;
   /** Returns every value defined for an object number, oldest first. Parses them again on each call. */
   readonly values: (number: number) => readonly PdfValue[];
   readonly numbers: () => Iterable<number>;
@@ -44,7 +55,7 @@ export type PdfObjects = {
 export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?: PdfDecryptor): PdfObjects {
   const starts = new Set<number>();
   const streams: PdfStream[] = [];
-  const trailers: PdfDictionary[] = [];
+  const trailers: PdfTrailer[] = [];
   const locations = new Map<number, ObjectLocation[]>();
   const addLocation = (number: number, location: ObjectLocation) => {
     const existing = locations.get(number);
@@ -57,20 +68,11 @@ export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?
     const header = parseObjectHeader(bytes, offset);
     if (header) {
       budget.spend(pdfObjectCost);
-      const start = offset;
-      starts.add(start);
-      addLocation(header.number, { bytes, at: header.end, generation: header.generation });
-      const { values, keyword, end } = readPdfStatement(bytes, header.end, budget);
+      const { end, stream } = scanObject(bytes, offset, header, budget, decrypt);
+      starts.add(offset);
+      addLocation(header.number, { bytes, at: header.end, start: offset, end, generation: header.generation });
+      if (stream) streams.push(stream);
       offset = end;
-      if (keyword !== "stream") continue;
-
-      const [dictionary] = values;
-      if (dictionary?.kind !== "dictionary") throw new InvalidFile("damaged", "stream");
-      const data = streamData(bytes, end, dictionary);
-      // Cross-reference streams are never encrypted.
-      const plain = decrypt && !hasDictName(dictionary, "Type", "XRef") ? decrypt("stream", data, header) : data;
-      streams.push({ number: header.number, start, dictionary, data: plain });
-      offset = data.byteOffset - bytes.byteOffset + data.length;
       continue;
     }
 
@@ -79,19 +81,42 @@ export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?
     offset = end;
     if (!isTrailer) continue;
     const dictionary = readPdfValue(bytes, end, budget);
-    if (dictionary?.kind === "dictionary") trailers.push(dictionary);
+    if (dictionary?.kind === "dictionary") trailers.push({ start: end, dictionary });
   }
 
-  const values = (number: number) =>
-    (locations.get(number) ?? []).flatMap((location) => {
-      const value = readStatementOrValue(location, bytes, budget);
-      const { generation } = location;
-      if (!value || !decrypt || generation === undefined) return value ?? [];
-      return mapStrings(value, (text) =>
-        decrypt("string", Buffer.from(text, "latin1"), { number, generation }).toString("latin1"),
-      );
-    });
-  return { starts, streams, trailers, addLocation, values, numbers: () => locations.keys() };
+  const read: PdfObjects["read"] = (number, location, charged) => {
+    const value = readStatementOrValue(location, bytes, charged);
+    const { generation } = location;
+    if (!value || !decrypt || generation === undefined) return value;
+    return mapStrings(value, (text) =>
+      decrypt("string", Buffer.from(text, "latin1"), { number, generation }).toString("latin1"),
+    );
+  };
+  const locationsOf = (number: number) => locations.get(number) ?? [];
+  const values = (number: number) => locationsOf(number).flatMap((location) => read(number, location, budget) ?? []);
+  const numbers = () => locations.keys();
+  return { starts, streams, trailers, addLocation, locations: locationsOf, read, values, numbers };
+}
+
+/** Finds where the object at `start` ends, and returns its stream if it has one. */
+function scanObject(
+  bytes: Buffer,
+  start: number,
+  header: NonNullable<ReturnType<typeof parseObjectHeader>>,
+  budget: InspectionBudget,
+  decrypt: PdfDecryptor | undefined,
+): { readonly end: number; readonly stream?: PdfStream } {
+  const { values, keyword, end: keywordEnd } = readPdfStatement(bytes, header.end, budget);
+  if (keyword !== "stream") return { end: keywordEnd };
+
+  const [dictionary] = values;
+  if (dictionary?.kind !== "dictionary") throw new InvalidFile("damaged", "stream");
+  const dataStart = skipLineEnd(bytes, keywordEnd);
+  const stored = readStreamData(bytes, dataStart, getDictInteger(dictionary, "Length"));
+  const end = dataStart + stored.length;
+  // Cross-reference streams are never encrypted.
+  const data = decrypt && !hasDictName(dictionary, "Type", "XRef") ? decrypt("stream", stored, header) : stored;
+  return { end, stream: { number: header.number, start, dataStart, end, dictionary, data } };
 }
 
 const maxReferenceDepth = 8;
@@ -146,11 +171,8 @@ export function parseObjectHeader(bytes: Buffer, offset: number) {
 
 const endKeyword = Buffer.from("endstream");
 
-/** Uses a direct `Length` if it ends at `endstream`; otherwise searches for that keyword. */
-function streamData(bytes: Buffer, keywordEnd: number, dictionary: PdfDictionary): Buffer {
-  const start = skipLineEnd(bytes, keywordEnd);
-
-  const length = getDictInteger(dictionary, "Length");
+/** Uses `length` if it ends at `endstream`; otherwise searches for that keyword. */
+export function readStreamData(bytes: Buffer, start: number, length: number | undefined): Buffer {
   if (length !== undefined && length >= 0) {
     const after = skipWhitespace(bytes.subarray(0, start + length + 16), start + length);
     const isAtEndKeyword = bytes.subarray(after, after + endKeyword.length).equals(endKeyword);

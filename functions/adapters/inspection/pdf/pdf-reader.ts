@@ -8,7 +8,7 @@ export type PdfValue =
   | { readonly kind: "string"; readonly text: string }
   | { readonly kind: "array"; readonly items: readonly PdfValue[] }
   | PdfDictionary
-  | { readonly kind: "reference"; readonly number: number }
+  | { readonly kind: "reference"; readonly number: number; readonly generation: number }
   /** The keywords true, false and null. */
   | { readonly kind: "word"; readonly text: string };
 
@@ -29,6 +29,8 @@ const maxDepth = 100;
 const maxTokenBytes = 4096;
 /** Maximum number of values in one object, all of which are held in memory together. */
 const maxValues = 500_000;
+/** A long string takes the memory and time of one value for each so many bytes. */
+const bytesPerValue = 64;
 const syntaxError = () => new InvalidFile("damaged", "syntax");
 
 /** Parses PDF values up to the next keyword or the end of the input. */
@@ -36,13 +38,16 @@ export function readPdfStatement(bytes: Buffer, start: number, budget: Inspectio
   const reader = { bytes, offset: start, budget, valuesLeft: maxValues };
   const values: PdfValue[] = [];
   const keyword = readValues(reader, values, "keyword", 0);
+  budget.spend(Math.floor((reader.offset - start) / bytesPerValue));
   return { values, keyword, end: reader.offset };
 }
 
 /** Parses one PDF value. A reference is returned as its object number, since no caller needs more. */
 export function readPdfValue(bytes: Buffer, start: number, budget: InspectionBudget): PdfValue | undefined {
   const values: PdfValue[] = [];
-  readValues({ bytes, offset: start, budget, valuesLeft: maxValues }, values, "one", 0);
+  const reader = { bytes, offset: start, budget, valuesLeft: maxValues };
+  readValues(reader, values, "one", 0);
+  budget.spend(Math.floor((reader.offset - start) / bytesPerValue));
   return values[0];
 }
 
@@ -121,7 +126,7 @@ function pushToken(values: PdfValue[], token: string): boolean {
   else if (token === "R") {
     const [number, generation] = values.splice(-2);
     if (number?.kind !== "number" || generation?.kind !== "number") throw syntaxError();
-    values.push({ kind: "reference", number: number.value });
+    values.push({ kind: "reference", number: number.value, generation: generation.value });
   } else return false;
   return true;
 }

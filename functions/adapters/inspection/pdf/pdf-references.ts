@@ -23,7 +23,7 @@ export function readTrailers(context: XrefContext): readonly PdfDictionary[] {
     const isXrefError = error instanceof InvalidFile && error.details[0] === "xref";
     if (!isXrefError || hasUninspectedObjects(context)) throw error;
     const { trailers, streams } = context.objects;
-    return [...trailers, ...streams.map(({ dictionary }) => dictionary)].toReversed();
+    return [...trailers, ...streams].map(({ dictionary }) => dictionary).toReversed();
   }
 }
 

@@ -5,13 +5,16 @@ import { hasDictName, getDictInteger, type PdfDictionary, type PdfValue, getDict
 /** A stream with its dictionary. `data` is decrypted but still compressed. */
 export type PdfStream = {
   readonly number: number;
+  /** The offsets in the file of the object, of its data, and of the end of its data. */
   readonly start: number;
+  readonly dataStart: number;
+  readonly end: number;
   readonly dictionary: PdfDictionary;
   readonly data: Buffer;
 };
 
 /** Longer filter chains serve only to hide content or to build decompression bombs. */
-const maxFilters = 3;
+export const maxFilters = 3;
 const deflateFilters = new Set(["FlateDecode", "Fl"]);
 
 /** Returns the names of a stream's filters, in order. Throws `InvalidFile` if there are too many. */

@@ -34,6 +34,7 @@ export function readXrefSections(source: XrefSource, visit: EntryVisitor): Reado
   const pending = [findStartXref(bytes, budget)];
   for (let position = pending.shift(); position !== undefined; position = pending.shift()) {
     if (trailers.has(position)) continue;
+    budget.checkCpu();
     if (!Number.isInteger(position) || position < 0 || position >= bytes.length || trailers.size > maxSections)
       throw xrefError();
 

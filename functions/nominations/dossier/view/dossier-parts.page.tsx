@@ -7,7 +7,7 @@ import type { SignatureDoubt } from "#schemas/documents/signature-check.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
-import { listDistinctClaims, type SignatureVerdict } from "#schemas/submissions/submission-reference.ts";
+import { listDistinctClaims, type SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { describeMessages, formatDoubt } from "../../achievement-report/describe.messages.ts";
 import type { Doubt } from "../../achievement-report/doubts.rules.ts";
@@ -83,7 +83,7 @@ export function DossierFileList({ files, at }: { readonly files: readonly Accept
 }
 
 /** Renders what was and was not checked about a submission's signatures. */
-export function SignatureFacts({ verdict: { certificates, doubts } }: { readonly verdict: SignatureVerdict }) {
+export function SignatureFacts({ signatures: { certificates, doubts } }: { readonly signatures: SignatureSummary }) {
   const { language } = usePageContext();
   const messages = submissionFactMessages[language];
   if (doubts) return <SignatureDoubts doubts={doubts} />;
@@ -142,7 +142,7 @@ export function ProvinceSubmissionFiles({ nomination, at }: { readonly nominatio
           {links("minutes", submission.minutesFiles, messages.minutes)}
         </div>
         <div class="file-more">
-          <SignatureFacts verdict={submission} />
+          <SignatureFacts signatures={submission} />
         </div>
       </li>
     </FileList>

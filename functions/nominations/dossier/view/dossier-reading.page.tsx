@@ -168,7 +168,7 @@ export function SubmissionFold({ nomination, at }: SubmissionProps) {
   const name = messages.name(submission.number, formatShortDate(submission.date));
   return (
     <Fold title={messages.of(submission.issuer)}>
-      <SignatureFacts verdict={submission} />
+      <SignatureFacts signatures={submission} />
       {viewers("signed", submission.signedFiles, name)}
       {viewers("minutes", submission.minutesFiles, messages.minutes)}
     </Fold>

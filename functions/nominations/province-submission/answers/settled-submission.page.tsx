@@ -94,7 +94,7 @@ export function SettledSubmissionPage(props: Props) {
         <>
           <h2>{getSubmissionMessages(language, kind).issue.signedCopy}</h2>
           <Files {...props} part="signed" />
-          <SignatureFacts verdict={issue} />
+          <SignatureFacts signatures={issue} />
           {certifiedLine !== undefined && <CertificatesLink {...props} />}
           <RenumberLink submission={submission} line={certifiedLine} />
           {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}

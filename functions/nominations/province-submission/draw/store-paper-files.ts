@@ -27,5 +27,10 @@ export async function storePaperPdf(
   const mediaType = "application/pdf";
   const stored = await storePaperFile(deps, paper, { label, bytes, mediaType });
   const sha256 = await deps.files.computeHash(stored);
-  return { ...stored, name: `${name}-${paper.number ?? blankLabel}.pdf`, type: "pdf", mediaType, sha256 };
+  return { ...stored, name: `${name}-${formatNameSuffix(paper)}.pdf`, type: "pdf", mediaType, sha256 };
+}
+
+/** Blank papers, and the redrawings of a numbered one, would otherwise share a name in the clerk's downloads. */
+function formatNameSuffix({ id, number }: Paper): string {
+  return `${number ?? blankLabel}-${id.slice(-6)}`;
 }

@@ -8,16 +8,17 @@ import { PDFDocument } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { drawSubmission } from "#functions/adapters/pdf/draw-submission.ts";
 import { findByteRanges } from "#functions/adapters/signature/check-signature.ts";
-import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { addSignaturePlaceholder } from "#functions/adapters/signature/signature-placeholder.ts";
 import { aCertificate, aKey, anRsaKey, certificatesToPem, privateKeyToPem } from "#test/support/a-certificate.ts";
 import { aSubmissionDocument, signAsProvince } from "#test/support/a-submission.ts";
 import { addDocumentTimeStamp } from "#test/support/a-time-authority.ts";
+import { aScan } from "../../decisions/external/papers.ts";
+import { judgeCopy } from "./judge-copy.ts";
 
 const at = "2026-02-05T03:00:00.000Z";
 const drawn = Uint8Array.from(await drawSubmission(aSubmissionDocument()));
-const check = (signed: Uint8Array) => checkSignedCopy({ signed, drawn, at });
-const outcomeOf = async (signed: Promise<Uint8Array> | Uint8Array) => (await check(await signed)).outcome;
+const check = (signed: Uint8Array) => judgeCopy({ signed, drawn, at });
+const outcomeOf = async (signed: Promise<Uint8Array> | Uint8Array) => check(await signed).outcome;
 
 const edit = async (pdf: Uint8Array, change: (document: PDFDocument) => void, append = false) => {
   const document = await PDFDocument.load(pdf, { forIncrementalUpdate: append });
@@ -33,7 +34,7 @@ describe("a signed copy of a drawn document", () => {
     const signed = await signAsProvince(await signAsProvince(drawn), { name: "Liên minh" });
     const before = Buffer.from(signed);
     const claims = { issuer: "CA Thử nghiệm", selfSigned: false, validUntil: "2040-01-01" };
-    expect(await check(signed)).toEqual({
+    expect(check(signed)).toEqual({
       outcome: "verified",
       certificates: [
         { name: "Trần Thị Bình", ...claims },
@@ -50,7 +51,8 @@ describe("a signed copy of a drawn document", () => {
   });
 
   it("tells a scan from the unsigned original", async () => {
-    expect(await outcomeOf(edit(drawn, addName))).toBe("unsigned");
+    expect(await outcomeOf(aScan())).toBe("unsigned");
+    expect(await outcomeOf(edit(drawn, addName))).toBe("original");
     expect(await outcomeOf(drawn)).toBe("original");
   });
 
@@ -146,7 +148,7 @@ describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("a signature by 
     ["RSA-PSS", rsa, ["-md", "sha256", "-keyopt", "rsa_padding_mode:pss"]],
     ["ECDSA", aKey(), ["-md", "sha384"]],
   ])("verifies as %s, and is marked as self-signed", async (_what, key, options) => {
-    expect(await check(await signWithOpenSsl(key, options))).toMatchObject({
+    expect(check(await signWithOpenSsl(key, options))).toMatchObject({
       outcome: "verified",
       certificates: [{ name: "Lê Tự Ký", selfSigned: true }],
     });

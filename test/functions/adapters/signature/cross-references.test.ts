@@ -2,7 +2,7 @@
 
 import { PDFDocument, type PDFRef } from "pdf-lib";
 import { describe, expect, it } from "vitest";
-import { findSignatureFault } from "#functions/adapters/signature/check-integrity.ts";
+import { findProblem } from "./judge-copy.ts";
 import { signWithToken } from "./office-signing.ts";
 
 const document = await PDFDocument.create();
@@ -24,7 +24,7 @@ const forged = aStream(content, "0 0 500 500 re f");
 
 /** Object numbers, each with the text at which its entry points, or with null if it is free. */
 type Entries = readonly (readonly [number, string | null])[];
-type Update = { readonly body?: string; readonly entries?: Entries; readonly keys?: string };
+type Update = { readonly body?: string; readonly entries?: Entries; readonly keys?: string; readonly hiddenKeys?: string };
 type Form = "table" | "stream" | "hybrid";
 
 const pad = (value: number, length: number, radix = 10) => value.toString(radix).padStart(length, "0");
@@ -40,7 +40,7 @@ function append(pdf: Buffer, form: Form, update: Update): Buffer {
   const data = Buffer.from(streamRows.join(""), "hex").toString("latin1");
   const streamKeys = `/Type /XRef /Size 100 /W [1 4 1] /Index [${rows.map(({ number }) => `${number} 1`).join(" ")}]`;
 
-  const hiddenStream = form === "hybrid" ? aStream(99, data, streamKeys) : "";
+  const hiddenStream = form === "hybrid" ? aStream(99, data, `${streamKeys} ${update.hiddenKeys ?? ""}`) : "";
   const section = {
     table: `xref\n0 1\n0000000000 65535 f \n${tableRows.join("")}trailer\n<< /Size 100 ${keys} >>\n`,
     stream: aStream(99, data, `${streamKeys} ${keys}`),
@@ -54,8 +54,8 @@ describe.each<Form>(["table", "stream", "hybrid"])("an update with a cross-refer
   it.each<[string, Update]>([
     ["writes an object again", { body: genuine, entries: [[content, genuine]] }],
     ["frees an object that nothing uses", { entries: [[unusedRef.objectNumber, null]] }],
-  ])("changes nothing if it %s", async (_how, update) => {
-    expect(await findSignatureFault(append(signed, form, update))).toBeUndefined();
+  ])("changes nothing if it %s", (_how, update) => {
+    expect(findProblem(append(signed, form, update))).toBeUndefined();
   });
 
   it.each<[string, Update]>([
@@ -74,20 +74,20 @@ describe.each<Form>(["table", "stream", "hybrid"])("an update with a cross-refer
         keys: `/Root ${spare} 0 R /Prev ${findStartXref(signed)}`,
       },
     ],
-  ])("is an edit if it %s", async (_how, update) => {
-    expect(await findSignatureFault(append(signed, form, update))).toBe("edited");
+  ])("is an edit if it %s", (_how, update) => {
+    expect(findProblem(append(signed, form, update))).toBe("edited");
   });
 
   it("is an edit if a later signature covers it", async () => {
     const edited = append(signed, form, { body: forged + genuine, entries: [[content, forged]] });
-    expect(await findSignatureFault(await signWithToken(edited))).toBe("edited");
+    expect(findProblem(await signWithToken(edited))).toBe("edited");
   });
 
   it("is an edit if it reveals content that was hidden before the signature", async () => {
     const unsigned = Buffer.from(await document.save({ useObjectStreams: false }));
     const prepared = append(unsigned, form, { body: forged + genuine, entries: [[content, forged]] });
     const revealed = append(Buffer.from(await signWithToken(prepared)), form, { entries: [[content, genuine]] });
-    expect(await findSignatureFault(revealed)).toBe("edited");
+    expect(findProblem(revealed)).toBe("edited");
   });
 });
 
@@ -95,18 +95,18 @@ describe("a page that was forged and then restored", () => {
   const edited = append(signed, "table", { body: forged, entries: [[content, forged]] });
   const restored = append(edited, "table", { body: genuine, entries: [[content, genuine]] });
 
-  it("is unchanged", async () => {
-    expect(await findSignatureFault(restored)).toBeUndefined();
+  it("is unchanged", () => {
+    expect(findProblem(restored)).toBeUndefined();
   });
 
-  it("is edited if `startxref` skips the restoring section", async () => {
+  it("is edited if `startxref` skips the restoring section", () => {
     const skipping = Buffer.concat([restored, Buffer.from(`startxref\n${findStartXref(edited)}\n%%EOF\n`)]);
-    expect(await findSignatureFault(skipping)).toBe("edited");
+    expect(findProblem(skipping)).toBe("edited");
   });
 
-  it("is edited if `Prev` skips the restoring section", async () => {
+  it("is edited if `Prev` skips the restoring section", () => {
     const skipping = append(restored, "table", { keys: `/Root ${root} 0 R /Prev ${findStartXref(edited)}` });
-    expect(await findSignatureFault(skipping)).toBe("edited");
+    expect(findProblem(skipping)).toBe("edited");
   });
 });
 
@@ -124,16 +124,24 @@ describe("sections that viewers read in different ways are an edit", () => {
     ],
     ["two roots", { keys: `/Root ${spare} 0 R /Root ${root} 0 R /Prev ${findStartXref(signed)}` }],
     ["a size that leaves objects out", { keys: `/Size ${content} /Root ${root} 0 R /Prev ${findStartXref(signed)}` }],
-  ])("%s", async (_how, update) => {
-    expect(await findSignatureFault(append(signed, "table", update))).toBe("edited");
+  ])("%s", (_how, update) => {
+    expect(findProblem(append(signed, "table", update))).toBe("edited");
   });
 
-  it("an object behind padding, which only a viewer's repair finds", async () => {
+  it("an object behind padding, which only a viewer's repair finds", () => {
     const padded = Buffer.concat([signed, Buffer.from(`\n${aStream(spare, forged)}${" ".repeat(2000)}`)]);
-    expect(await findSignatureFault(padded)).toBe("edited");
+    expect(findProblem(padded)).toBe("edited");
   });
 });
 
-it("accepts padding after the signature", async () => {
-  expect(await findSignatureFault(Buffer.concat([signed, Buffer.alloc(2000)]))).toBeUndefined();
+it("accepts padding after the signature", () => {
+  expect(findProblem(Buffer.concat([signed, Buffer.alloc(2000)]))).toBeUndefined();
+});
+
+it.each([
+  ["repeats the trailer's `Prev` changes nothing", `/Prev ${findStartXref(signed)}`, undefined],
+  ["links to another section is an edit", `/Prev ${findStartXref(signed.subarray(0, signed.indexOf("%%EOF") + 6))}`, "edited"],
+  ["links to a further stream is an edit", `/XRefStm ${findStartXref(signed)}`, "edited"],
+])("a hybrid section's stream that %s", (_how, hiddenKeys, problem) => {
+  expect(findProblem(append(signed, "hybrid", { body: genuine, entries: [[content, genuine]], hiddenKeys }))).toBe(problem);
 });

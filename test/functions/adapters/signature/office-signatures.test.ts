@@ -4,8 +4,7 @@ import { OctetString } from "asn1js";
 import { PDFName } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { drawSubmission } from "#functions/adapters/pdf/draw-submission.ts";
-import { findSignatureFault } from "#functions/adapters/signature/check-integrity.ts";
-import { checkSignedCopy, inspectSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
+import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { aSubmissionDocument } from "#test/support/a-submission.ts";
 import { addDocumentTimeStamp } from "#test/support/a-time-authority.ts";
 import {
@@ -15,6 +14,7 @@ import {
   editPage,
   overwriteName,
 } from "../../decisions/external/papers.ts";
+import { findProblem, judgeCopy } from "./judge-copy.ts";
 import {
   addField,
   anAppearance,
@@ -36,7 +36,7 @@ async function apply(steps: readonly Step[], start: Uint8Array = drawn): Promise
   return pdf;
 }
 const check = async (steps: readonly Step[], start?: Uint8Array) =>
-  checkSignedCopy({ signed: await apply(steps, start), drawn, at });
+  judgeCopy({ signed: await apply(steps, start), drawn, at });
 
 const sha1: Step = (pdf) => signWithToken(pdf);
 const sha256: Step = (pdf) => signWithToken(pdf, { hash: "sha256" });
@@ -92,7 +92,7 @@ describe("an intact paper", () => {
       node.newXObject("Group", doc.context.register(doc.context.stream("", { Subtype: "Form", Resources: resources })));
       doc.addPage();
     });
-    expect(await findSignatureFault(await apply([sha1, sha1], converted))).toBeUndefined();
+    expect(findProblem(await apply([sha1, sha1], converted))).toBeUndefined();
   });
 
   it("is refused if its SHA-1 certificate has expired", async () => {
@@ -108,7 +108,7 @@ describe("an intact paper", () => {
 describe.each([
   ["the drawn paper", drawn],
   ["a PDF from Word", await aRetypedDecision()],
-])("%s has a fault, for a province and for the national desk", (_what, start) => {
+])("%s has a problem, for a province and for the national desk", (_what, start) => {
   const garbage = [new OctetString({ valueHex: new ArrayBuffer(4) })];
   const moveField: Step = (pdf) =>
     editLastAnnotation(pdf, (annotation, { doc }) => {
@@ -163,10 +163,10 @@ describe.each([
     ["with a later signature that covers the page", [sha256, largeField, sha256], "edited"],
     ["with a hash that cannot be checked", [(pdf) => signWithToken(pdf, { hash: "md5" })], "unsupported"],
     ["with 17 signatures", times(17, sha1), "unsupported"],
-  ])("%s", async (_how, steps, fault) => {
+  ])("%s", async (_how, steps, problem) => {
     const signed = await apply(steps, start);
-    expect(await checkSignedCopy({ signed, drawn, at })).toEqual({ outcome: fault });
-    expect(await inspectSignedCopy({ signed, drawn, isBlank: true })).toMatchObject({ fault });
+    expect(judgeCopy({ signed, drawn, at })).toEqual({ outcome: problem });
+    expect(checkSignedCopy({ signed, drawn, isBlank: true })).toMatchObject({ problem });
   });
 });
 
@@ -176,11 +176,11 @@ it("lets the national clerk type the number after a signer whose software wrappe
       page.drawText("47", { x: 120, y: 745, size: 12 });
     });
   const signed = await apply([field, sha1, typeNumber, sha1]);
-  expect(await findSignatureFault(signed, { isBlank: true })).toBeUndefined();
-  expect(await findSignatureFault(signed)).toBe("edited");
+  expect(findProblem(signed, { isBlank: true })).toBeUndefined();
+  expect(findProblem(signed)).toBe("edited");
 });
 
 it("still verifies a compressed signature in a paper that was filed with it", async () => {
   const signed = await apply([sha256, compress, sha256]);
-  expect(await checkSignedCopy({ signed, drawn, at, isFiled: true })).toMatchObject({ outcome: "verified" });
+  expect(judgeCopy({ signed, drawn, at, isFiled: true })).toMatchObject({ outcome: "verified" });
 });

@@ -1,5 +1,5 @@
 import { constants, createHash, privateEncrypt } from "node:crypto";
-import { fromBER, Null, ObjectIdentifier, OctetString, Sequence, Set } from "asn1js";
+import { fromBER, Integer, Null, ObjectIdentifier, OctetString, Sequence, Set, UTCTime } from "asn1js";
 import { PDFDocument, type PDFDict, type PDFPage, PDFString } from "pdf-lib";
 import {
   AlgorithmIdentifier,
@@ -27,6 +27,8 @@ type Token = {
   readonly parameters?: readonly (Null | OctetString)[];
   /** Signs in the format `adbe.pkcs7.sha1`. */
   readonly carriesHash?: boolean;
+  /** The size of a revocation list in the signed attributes, as Acrobat embeds it. */
+  readonly revokedEntries?: number;
   readonly certificate?: Partial<Parameters<typeof aCertificate>[0]>;
 };
 
@@ -36,7 +38,7 @@ const digestOf = (hash: string, bytes: Uint8Array) => createHash(hash).update(by
 /** Signs as an office's token does, by default with SHA-1, in the first empty signature field or an invisible one. */
 export async function signWithToken(pdf: Uint8Array, token: Token = {}): Promise<Uint8Array> {
   const metadata = { at: "2022-10-03T02:00:00.000Z", reason: "", name: "" };
-  const { bytes, contentsRange } = await addSignaturePlaceholder(pdf, metadata, 2048);
+  const { bytes, contentsRange } = await addSignaturePlaceholder(pdf, metadata, 2048 + 50 * (token.revokedEntries ?? 0));
   const content = Buffer.concat([bytes.subarray(0, contentsRange.start), bytes.subarray(contentsRange.end)]);
   bytes.set(Buffer.from(buildCms(content, token).toString("hex")), contentsRange.start + 1);
   return bytes;
@@ -48,6 +50,7 @@ function buildCms(content: Uint8Array, token: Token): Buffer {
   const certificate = new Certificate({ schema: fromBER(Uint8Array.from(der)).result });
   const message = carriesHash ? digestOf("sha1", content) : content;
   const attributes = [new Attribute({ type: oid.messageDigest, values: [octets(digestOf(hash, message))] })];
+  if (token.revokedEntries) attributes.push(aRevocationList(token.revokedEntries));
 
   const toSign = new Uint8Array(new Set({ value: attributes.map((one) => one.toSchema()) }).toBER());
   const algorithm = new Sequence({ value: [new ObjectIdentifier({ value: hashOids[hash] }), ...parameters] });
@@ -75,6 +78,14 @@ function buildCms(content: Uint8Array, token: Token): Buffer {
   return Buffer.from(
     new ContentInfo({ contentType: oid.signedData, content: signed.toSchema(true) }).toSchema().toBER(),
   );
+}
+
+function aRevocationList(entries: number): Attribute {
+  const reason = new Sequence({ value: [new ObjectIdentifier({ value: "2.5.29.21" }), octets(Uint8Array.of(10, 1, 1))] });
+  const date = new UTCTime({ valueDate: new Date("2022-01-01") });
+  const entry = new Sequence({ value: [new Integer({ value: 2 ** 30 }), date, new Sequence({ value: [reason] })] });
+  const list = new Sequence({ value: Array.from({ length: entries }, () => entry) });
+  return new Attribute({ type: "1.2.840.113583.1.1.8", values: [list] });
 }
 
 /** Registers an appearance that paints its whole field, through `depth` nested forms. */

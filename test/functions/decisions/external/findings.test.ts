@@ -150,7 +150,8 @@ describe("a paper that was changed after signing", () => {
     await office.send(await sign(drawn), "12");
     const decision = await deps.getDecision(office.id);
     const upload = deps.upload(office.id, await overwriteName(await sign(drawn)));
-    await deps.decisions.save({ ...decision, external: { ...decision.external!, files: [upload] } });
+    const filing = { ...decision.external!.filing!, isIntact: undefined };
+    await deps.decisions.save({ ...decision, external: { ...decision.external!, files: [upload], filing } });
 
     const fields = { answer: "approve", number: "12", date: "2022-11-10", sha256: upload.sha256! };
     const { status, text } = await withoutWrites(deps, () => office.confirmer(fields));

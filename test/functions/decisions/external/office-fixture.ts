@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { inspectSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { confirmCopy } from "#functions/decisions/external/confirm-copy.handler.ts";
 import { fileCopy } from "#functions/decisions/external/file-copy.handler.ts";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
@@ -28,7 +27,7 @@ export async function officeFixture() {
     stored.set(sha256(bytes), bytes);
     return { key: sha256(bytes), versionId: "1" };
   };
-  const deps = Object.assign(await decisionFixture(), { inspectSignedCopy });
+  const deps = await decisionFixture();
   Object.assign(deps, {
     mode: "external",
     signedCopies: {

@@ -4,7 +4,6 @@ import { jsx } from "hono/jsx";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dynamoSubmissions } from "#functions/adapters/dynamodb/nominations/dynamo-submissions.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
 import { redirectToSubmissionFile } from "#functions/nominations/documents/redirect-to-submitted-file.ts";
 import { ProvinceSubmissionFiles } from "#functions/nominations/dossier/view/dossier-parts.page.tsx";
@@ -198,7 +197,7 @@ describe("verification of an issued submission", () => {
     const nomination = (await deps.nominations.find(nominationId))!;
     const events = await deps.nominations.listEvents(nominationId);
     const files = { computeHash, download: () => Promise.resolve({ bytes: Buffer.from("%PDF") }) } as never;
-    const checks = await verifySubmissions({ ...deps, files, checkSignedCopy }, [
+    const checks = await verifySubmissions({ ...deps, files }, [
       { nomination, events, dossiers: [], files: [], stages: [] },
     ]);
     return checks.flatMap(({ differences }) => differences);

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { jsx } from "hono/jsx";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
 import { checkFile } from "#functions/nominations/documents/check-file.handler.ts";
@@ -12,10 +12,12 @@ import { ProvinceSubmissionFiles } from "#functions/nominations/dossier/view/dos
 import { pinUploads } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
+import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { renderComponent } from "#test/support/render-component.tsx";
+import { tiedMinutes } from "#test/support/sample-minutes.ts";
 import { compress, flipByte, saveAgain, signWithToken } from "../../adapters/signature/office-signing.ts";
 import { aRetypedDecision, aScan, overwriteName } from "../../decisions/external/papers.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
@@ -47,7 +49,8 @@ function upload(bytes: Uint8Array, slot: Slot = "submission-letter", name = "da-
 }
 
 function receive(key: string, bytes: Uint8Array, name: string) {
-  const download = () => Promise.resolve({ bytes, name, declaredType: "" });
+  const download = (wanted: string, versionId: string) =>
+    wanted === key ? Promise.resolve({ bytes, name, declaredType: "" }) : deps.files.download(wanted, versionId);
   const checkDeps = { ...deps, inspector: inspectFile, files: { ...deps.files, download } };
   return checkFile(checkDeps, { bucket: "uploads", key, versionId: "v1" });
 }
@@ -153,5 +156,130 @@ describe("a paper that was changed after signing", () => {
     await deps.submissions.save({ ...(await find()), issue: earlierIssue, state: "issuing" });
     await file("digital");
     expect(await verify()).toEqual([{ checked: expect.stringContaining("verified again"), differences: [] }]);
+  });
+});
+
+describe("a file is checked once", () => {
+  it("on arrival, and not when its page is shown or it is filed", async () => {
+    await upload(await sign(drawn));
+    const check = vi.spyOn(deps, "checkSignedCopy");
+    await open();
+    expect((await file("digital")).status).toBe(303);
+    expect(check).not.toHaveBeenCalled();
+  });
+
+  describe("if an earlier release stored it without its facts", () => {
+    async function uploadAsBefore(bytes: Uint8Array) {
+      await upload(bytes);
+      const files = await deps.submissions.listFiles(id);
+      await deps.submissions.save(await find(), files.map((one) => ({ ...one, copyFacts: undefined })));
+    }
+
+    it("at the first view", async () => {
+      await uploadAsBefore(await overwriteName(await sign(drawn)));
+      const check = vi.spyOn(deps, "checkSignedCopy");
+      for (const page of [await open(), await open(), await file("scan")]) expect(page.text).toContain(problems.edited);
+      expect(check).toHaveBeenCalledOnce();
+    });
+
+    it("at its filing, from a page that was open before the upgrade", async () => {
+      await uploadAsBefore(await sign(drawn));
+      expect((await file("digital")).status).toBe(303);
+      expect((await find()).issue?.certificates).toMatchObject([{ name: "Văn thư" }]);
+    });
+
+    it("or never, if it is removed", async () => {
+      await uploadAsBefore(await sign(drawn));
+      const check = vi.spyOn(deps, "checkSignedCopy");
+      const stored = (await deps.submissions.listFiles(id)).find(({ removed }) => !removed)!;
+      await deps.request("lan", id, { fields: { remove: stored.id } });
+      await open();
+      expect(check).not.toHaveBeenCalled();
+    });
+  });
+});
+
+it.each([
+  ["between signing and filing is filed", "2022-10-12T03:00:00Z", 303],
+  ["before the drawing is refused", "2022-10-09T03:00:00Z", 422],
+])("a paper whose certificate ends %s", async (_when, to, status) => {
+  await upload(await signWithToken(drawn, { hash: "sha256", certificate: { to } }));
+  deps.setNow("2022-10-14T03:00:00.000Z");
+  expect((await file("digital")).status).toBe(status);
+  if (status === 303) expect(await verify()).toMatchObject([{ differences: [] }]);
+});
+
+describe("another PDF that the system drew", () => {
+  const [an, binh, cuc] = ["Siu Văn An", "Siu Thị Bình", "Siu Thị Cúc"].map((name) => `${name}; HTX Pô Kô; Kế toán`);
+  const readPdf = ({ key }: { readonly key: string }) => deps.objects.get(key)!;
+
+  async function drawList(lines: readonly unknown[], number = "") {
+    const fields = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines: lines.join("\n") };
+    const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields });
+    id = headers!["location"]!.split("/").at(-1)!;
+    return find();
+  }
+
+  async function expectRefusal(bytes: Uint8Array, problem: keyof typeof problems = "other-list") {
+    await upload(bytes);
+    for (const how of ["digital", "scan"]) {
+      const { status, text } = await withoutWrites(deps, () => file(how));
+      expect([status, text]).toEqual([422, expect.stringContaining(problems[problem])]);
+    }
+  }
+
+  describe.each([
+    ["signed", sign],
+    ["unsigned", (pdf: Uint8Array) => Promise.resolve(pdf)],
+  ])("is refused under both choices, %s,", (_how, prepare) => {
+    it("if it is the decision from before the list was corrected", async () => {
+      const first = await drawList([an, binh], "8");
+      await drawList([an, cuc], "8");
+      await expectRefusal(await prepare(readPdf(first.drawn)));
+    });
+
+    it("if it holds the certificates", async () => {
+      await expectRefusal(await prepare(readPdf((await drawList([an], "8")).certificateSheets!)));
+    });
+
+    it("if it is the submission for another nominee", async () => {
+      const nominee = { kind: "individual", name: "Siu Thị Cúc", organisationId: "htx-po-ko" } as const;
+      const other = await deps.saveAtDispatch({ id: anId("n", 2), nominee });
+      id = await deps.drawProposal("lan", other, { number: "7", addressee: "Chủ tịch tỉnh" });
+      await expectRefusal(await prepare(drawn));
+    });
+  });
+
+  it("is filed if it is the signed blank paper with the same list", async () => {
+    const blank = await drawList([an, binh]);
+    await drawList([an, binh], "8");
+    await upload(await sign(readPdf(blank.drawn)));
+    expect((await file("scan")).status).toBe(303);
+  });
+
+  it("is refused if it is that blank paper without a signature", async () => {
+    const blank = await drawList([an, binh]);
+    await drawList([an, binh], "8");
+    await expectRefusal(readPdf(blank.drawn), "original");
+  });
+
+  it("is refused as minutes, unless it holds minutes, and always as the grantor's answer", async () => {
+    const minutes = await deps.drawMinutes(tiedMinutes());
+    expect(await upload(drawn, "minutes")).toEqual({ outcome: "refused" });
+    expect((await open()).text).toContain(describeFileRefusal("other-paper", "vi").why);
+    expect(await upload(minutes, "minutes")).toEqual({ outcome: "accepted" });
+
+    const signed = await sign(drawn);
+    await upload(signed);
+    await file("digital");
+    for (const own of [drawn, signed, minutes]) expect(await upload(own, "evidence")).toEqual({ outcome: "refused" });
+  });
+
+  it("downloads under a name of its own, as does each redrawing", async () => {
+    const papers = [await drawList([an]), await drawList([binh]), await drawList([an], "8"), await drawList([cuc], "8")];
+    const names = papers.flatMap((paper) => [paper.drawn.name, paper.certificateSheets!.name]);
+    expect(new Set(names).size).toBe(8);
+    const word = await deps.request("lan", `${id}?file=word`);
+    expect(word.headers?.["content-disposition"]).toContain(papers[3]!.drawn.name.replace("pdf", "docx"));
   });
 });

@@ -1,4 +1,6 @@
-import { decodePDFRawStream, PDFArray, PDFDict, PDFName, PDFNumber, type PDFPage, PDFRawStream } from "pdf-lib";
+import { InvalidFile } from "../../inspection/invalid-file.ts";
+import type { CheckBudget } from "./check-budget.ts";
+import type { Resolved, ResolvedDictionary } from "./resolved-objects.ts";
 
 /** Something that a content stream draws. Lengths are in points, and `y` counts from the page's foot. */
 type Mark = {
@@ -18,43 +20,36 @@ const multiply = (
 /** Strings and comments are matched whole, so that their letters are not read as operators. */
 const tokenPattern = /\((?:\\[^]|[^\\)])*\)?|<[\da-f\s]*>|%.*|\/?[^\s()<>[\]{}/%]+/giu;
 
-export const readOperators = (stream: PDFRawStream): string =>
-  Buffer.from(decodePDFRawStream(stream).decode()).toString("latin1");
-
-export function listContentStreams({ doc, node }: PDFPage): PDFRawStream[] {
-  const contents = node.Contents();
-  if (contents === undefined) return [];
-  return (contents instanceof PDFArray ? contents.asArray() : [contents]).map((entry) => {
-    const stream = doc.context.lookup(entry);
-    if (!(stream instanceof PDFRawStream)) throw new TypeError("Page content is not a stream");
-    return stream;
-  });
-}
+/** Far more than any program nests, or passes to one operator. */
+const maxStackSize = 100_000;
 
 /** Follows the operators of ISO 32000-1, chapters 8 and 9. A form is read once, which also ends a circle of forms. */
-export function listMarks(
+export function* iterateMarks(
   operators: string,
-  resources: PDFDict | undefined,
+  resources: ResolvedDictionary | undefined,
+  budget: CheckBudget,
   start: Matrix = identity,
-  seenForms = new Set<PDFRawStream>(),
-): Mark[] {
-  const marks: Mark[] = [];
+  seenForms = new Set<Resolved>(),
+): Generator<Mark, undefined> {
   const savedMatrices: Matrix[] = [];
   let matrix = start;
   let text: TextPosition = { line: identity, leading: 0 };
 
-  for (const operation of iterateOperations(operators)) {
+  for (const operation of iterateOperations(operators, budget)) {
     const { operator, operands, lastName } = operation;
-    if (operator === "q") savedMatrices.push(matrix);
+    if (operator === "q") pushWithinLimit(savedMatrices, matrix);
     if (operator === "Q") matrix = savedMatrices.pop() ?? start;
     if (operator === "cm") matrix = multiply(operands, matrix);
     text = moveText(text, operation);
 
     const y = findDrawnY(operation, matrix, text);
-    if (y !== undefined) marks.push({ y });
-    if (operator === "Do") for (const mark of listObjectMarks(lastName, resources, matrix, seenForms)) marks.push(mark);
+    if (y !== undefined) yield { y };
+    if (operator === "Do") yield* iterateObjectMarks(lastName, resources, budget, matrix, seenForms);
   }
-  return marks;
+}
+
+function pushWithinLimit<Item>(stack: Item[], item: Item): void {
+  if (stack.push(item) > maxStackSize) throw new InvalidFile("decompression-bomb", "objects");
 }
 
 type Operation = {
@@ -65,12 +60,13 @@ type Operation = {
   readonly lastName: string;
 };
 
-function* iterateOperations(operators: string): Generator<Operation> {
+function* iterateOperations(operators: string, { passing }: CheckBudget): Generator<Operation> {
   let operands: number[] = [];
   let lastName = "";
   for (const [token] of operators.matchAll(tokenPattern)) {
+    passing.spend();
     if (token.startsWith("/")) lastName = token.slice(1);
-    if (/^[-+.\d]/u.test(token)) operands.push(Number(token));
+    if (/^[-+.\d]/u.test(token)) pushWithinLimit(operands, Number(token));
     if (!/^[a-z'"]/iu.test(token)) continue;
 
     yield { operator: token, operands, lastName };
@@ -119,25 +115,27 @@ function findDrawnY({ operator, operands }: Operation, matrix: Matrix, { line }:
   return undefined;
 }
 
-/** Returns what the picture or form with this resource name draws. */
-function listObjectMarks(
+/** Yields what the picture or form with this resource name draws. */
+function* iterateObjectMarks(
   name: string,
-  resources: PDFDict | undefined,
+  resources: ResolvedDictionary | undefined,
+  budget: CheckBudget,
   matrix: Matrix,
-  seenForms: Set<PDFRawStream>,
-): Mark[] {
-  const object = resources?.lookupMaybe(PDFName.of("XObject"), PDFDict)?.lookup(PDFName.of(name));
-  if (!(object instanceof PDFRawStream) || seenForms.has(object)) return [];
+  seenForms: Set<Resolved>,
+): Generator<Mark, undefined> {
+  const object = resources?.getDictionary("XObject")?.get(name);
+  if (object?.kind !== "stream" || seenForms.has(object)) return;
 
-  if (object.dict.lookup(PDFName.of("Subtype")) === PDFName.of("Image")) {
+  const { dictionary, data } = object;
+  if (dictionary.getName("Subtype") === "Image") {
     const [a = 1, b = 0, c = 0, d = 1] = matrix;
-    return [{ y: findLowestY(matrix, unitSquare), pictureArea: Math.abs(a * d - b * c) }];
+    yield { y: findLowestY(matrix, unitSquare), pictureArea: Math.abs(a * d - b * c) };
+    return;
   }
 
-  const entries = object.dict.lookupMaybe(PDFName.of("Matrix"), PDFArray)?.asArray() ?? [];
-  const formMatrix = entries.map((entry) => (entry instanceof PDFNumber ? entry.asNumber() : 0));
-  const formResources = object.dict.lookupMaybe(PDFName.of("Resources"), PDFDict) ?? resources;
-  return listMarks(readOperators(object), formResources, multiply(formMatrix, matrix), seenForms.add(object));
+  const formMatrix = multiply(dictionary.getArray("Matrix")?.numbers() ?? [], matrix);
+  const formResources = dictionary.getDictionary("Resources") ?? resources;
+  yield* iterateMarks(data.readOperators(), formResources, budget, formMatrix, seenForms.add(object));
 }
 
 function findLowestY(matrix: Matrix, [x = 0, y = 0, width = 0, height = 0]: readonly number[]): number {
