@@ -172,4 +172,3 @@ export type SignedCopyArchive = {
   /** Throws `Altered` if the file is missing or changed. */
   readonly createViewUrl: (sha256: string, name: string) => Promise<string>;
 };
-

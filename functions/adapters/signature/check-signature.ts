@@ -6,7 +6,14 @@ import { createDetachedCmsBuilder } from "./detached-cms.ts";
 import { parseBer, toSignedData } from "./parse-ber.ts";
 import { readTimeStamp, type TimeStamp } from "./read-time-stamp.ts";
 import { parsePdfDate } from "./signature-facts.ts";
-import { type Content, digestOf, encodeAttributeValue, isConfirmed, listCertificates, verifySigner } from "./verify-signer.ts";
+import {
+  type Content,
+  digestOf,
+  encodeAttributeValue,
+  isConfirmed,
+  listCertificates,
+  verifySigner,
+} from "./verify-signer.ts";
 
 /** The time stamp on a signature. `valid` covers its integrity only, not whether its authority is trusted. */
 export type SignatureTimeStamp = Pick<TimeStamp, "valid" | "at" | "certificates"> & {

@@ -16,7 +16,12 @@ import { type OpenedPdf, openPdf, readRevision } from "./revisions/pdf-revision.
 import { type ForeignCmsResult, verifyForeignCms } from "./verify-foreign-cms.ts";
 
 /** Collects what a PDF's signatures, pages and embedded data show, within one budget. Never throws for bad content. */
-export function checkSignedCopy({ signed, drawn, isBlank = false, isFiled = false }: SignedCopyRequest): SignedCopyFacts {
+export function checkSignedCopy({
+  signed,
+  drawn,
+  isBlank = false,
+  isFiled = false,
+}: SignedCopyRequest): SignedCopyFacts {
   const budget = startCheckBudget();
   const ranges = findByteRanges(signed);
   const signatures = attempt("Verify signatures", () => verifySignatures(signed, ranges, budget)) ?? unverified;

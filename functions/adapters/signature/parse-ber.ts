@@ -22,7 +22,6 @@ const longTagBits = 0x1f;
 const endOfContentsTag = 0;
 /** OBJECT IDENTIFIER and RELATIVE-OID. asn1js makes an object of each arc, but counts only the whole as a node. */
 const identifierTags: ReadonlySet<number> = new Set([6, 13]);
-const maxIdentifierBytes = 64;
 
 function assertWithinLimits(bytes: Uint8Array): void {
   const outer = readHeader(bytes, 0);
@@ -30,15 +29,14 @@ function assertWithinLimits(bytes: Uint8Array): void {
   const end = outer.length === 0 ? bytes.length : Math.min(outer.contentStart + outer.length, bytes.length);
 
   let nodes = 0;
-  for (let offset = 0; offset < end; ) {
+  for (let offset = 0; offset < end;) {
     const { tag, contentStart, length } = readHeader(bytes, offset);
     offset = tag & constructedBit ? contentStart : contentStart + length;
     if (tag === endOfContentsTag) continue;
 
-    nodes += 1;
-    const isLongIdentifier = identifierTags.has(tag) && length > maxIdentifierBytes;
-    if (offset > bytes.length || isLongIdentifier || (tag & longTagBits) === longTagBits)
-      throw new TypeError("Malformed ASN.1");
+    // The three bytes of a revocation entry's identifier add nothing.
+    nodes += identifierTags.has(tag) ? Math.max(length - 2, 1) : 1;
+    if (offset > bytes.length || (tag & longTagBits) === longTagBits) throw new TypeError("Malformed ASN.1");
     if (nodes > maxNodes || offset > maxBytes) throw new InvalidFile("decompression-bomb", "signature");
   }
 }

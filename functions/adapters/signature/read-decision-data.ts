@@ -5,7 +5,11 @@ import type { ClaimedDocumentReader, DecisionDataReader } from "#functions/ports
 import type { DrawnContent, DrawnContentReader } from "#functions/ports/documents.ts";
 import { IssuedDocument } from "#schemas/decision.ts";
 import { describeDocumentData } from "#schemas/rules/decisions/produced-document.rules.ts";
-import { createInspectionBudget, defaultInspectionLimits, type InspectionBudget } from "../inspection/inspection-budget.ts";
+import {
+  createInspectionBudget,
+  defaultInspectionLimits,
+  type InspectionBudget,
+} from "../inspection/inspection-budget.ts";
 import { findPdfObjects, type PdfObjects } from "../inspection/pdf/pdf-objects.ts";
 import { hasDictName } from "../inspection/pdf/pdf-reader.ts";
 import { decompressStream, type PdfStream } from "../inspection/pdf/pdf-streams.ts";

@@ -2,7 +2,14 @@ import { createHash, type X509Certificate } from "node:crypto";
 import { type Certificate, ExtKeyUsage, type SignerInfo, TSTInfo } from "pkijs";
 import { oid } from "./certificates.ts";
 import { parseBer, toSignedData } from "./parse-ber.ts";
-import { belongsToSigner, encodeAttributeValue, isConfirmed, listCertificates, toX509, verifySigner } from "./verify-signer.ts";
+import {
+  belongsToSigner,
+  encodeAttributeValue,
+  isConfirmed,
+  listCertificates,
+  toX509,
+  verifySigner,
+} from "./verify-signer.ts";
 
 /** A parsed RFC 3161 time stamp. The caller must check whether its authority is trusted. */
 export type TimeStamp = {

@@ -111,4 +111,3 @@ export function encodeAttributeValue(value: unknown): Uint8Array {
   }
   throw new TypeError("ASN.1 attribute has no encodable value");
 }
-

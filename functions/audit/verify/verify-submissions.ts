@@ -110,7 +110,9 @@ async function diffSignatures(deps: SubmissionDeps, submission: ProvinceSubmissi
   if (result.outcome === "corrupt") return [result.why];
 
   const { signatures, problem } = judgeUploads(submission, result.found, issue.at);
-  return listDifferences([{ what, recorded: formatStatus(issue), found: signatures ? formatStatus(signatures) : problem }]);
+  return listDifferences([
+    { what, recorded: formatStatus(issue), found: signatures ? formatStatus(signatures) : problem },
+  ]);
 }
 
 const formatStatus = ({ doubts }: SignatureSummary): string => doubts?.join(", ") ?? "verified";

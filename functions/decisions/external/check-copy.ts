@@ -138,7 +138,9 @@ export async function checkUpload(
   entry: RegisterEntry,
   upload: AcceptedFile,
   at: Instant,
-): Promise<Pick<Filing, "isIntact" | "signers"> & { readonly checked: CheckedCopy; readonly problem: CopyProblem | undefined }> {
+): Promise<
+  Pick<Filing, "isIntact" | "signers"> & { readonly checked: CheckedCopy; readonly problem: CopyProblem | undefined }
+> {
   const signed = await readStored(deps, upload);
   const isSystemFile = deps.readClaimedDocument(signed) !== undefined;
   const embedded = isSystemFile ? deps.extractDecisionData(signed) : undefined;

@@ -283,7 +283,8 @@ const submissionMessages = defineMessages({
       unsigned: "This file has no digital signature. If it is a scan, choose “Another way”",
       ...signatureProblemMessages.en,
       edited: `${signatureProblemMessages.en.edited} The clerk must add the number and date as signatures, not type them into the signed file.`,
-      "certificate-period": "The certificate expired before the paper was drawn, or is not yet valid. Sign with a valid one, or send a scan",
+      "certificate-period":
+        "The certificate expired before the paper was drawn, or is not yet valid. Sign with a valid one, or send a scan",
       "certificate-usage": "The certificate was not issued for signing. Sign with another one, or send a scan",
       "other-document":
         "The file is signed, but is not the PDF from step 1. Check that it is the right file; if it was made from Word or is a scan, choose “Another way”",

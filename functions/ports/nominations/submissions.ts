@@ -1,7 +1,7 @@
 import type { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { Id, LocalDate } from "#schemas/primitives.ts";
+import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";

@@ -10,8 +10,8 @@ import { createInspectionBudget, defaultInspectionLimits } from "#functions/adap
 import { InvalidFile } from "#functions/adapters/inspection/invalid-file.ts";
 import { extractWordText } from "#functions/adapters/inspection/word/word-text.ts";
 import { readZipEntries, readZipEntry } from "#functions/adapters/inspection/zip-entries.ts";
-import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { findByteRanges } from "#functions/adapters/signature/check-signature.ts";
+import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
 import { FileInspection } from "#schemas/files/inspection.ts";
@@ -146,11 +146,15 @@ const signedTwice = Buffer.from(await signWithToken(await addField(await signWit
 const lastSlot = findByteRanges(signedTwice).at(-1)!;
 
 /** The facts must be storable, or the upload's event would fail for ever. */
-const checkCopy = (signed: Uint8Array, isBlank = false) => SignedCopyFacts.parse(checkSignedCopy({ signed, drawn, isBlank }));
+const checkCopy = (signed: Uint8Array, isBlank = false) =>
+  SignedCopyFacts.parse(checkSignedCopy({ signed, drawn, isBlank }));
 
 property("a signed PDF with other signed bytes never passes for both signatures", mutated(signedTwice), (signed) => {
   const { problem, signers, doubts } = checkCopy(signed);
-  const parts = [[0, lastSlot.start], [lastSlot.end, signedTwice.length]] as const;
+  const parts = [
+    [0, lastSlot.start],
+    [lastSlot.end, signedTwice.length],
+  ] as const;
   const isIntact = parts.every(([from, to]) => signedTwice.subarray(from, to).equals(signed.subarray(from, to)));
   if (!isIntact) expect(problem !== undefined || signers.length === 0 || doubts.includes("saved-again")).toBe(true);
   return problem ?? "passed";
@@ -158,7 +162,9 @@ property("a signed PDF with other signed bytes never passes for both signatures"
 
 property(
   "a damaged signature is verified or has a problem",
-  mutated(Buffer.from(signedTwice.toString("latin1", lastSlot.start + 1, lastSlot.end - 1).replace(/(00)+$/u, ""), "hex")),
+  mutated(
+    Buffer.from(signedTwice.toString("latin1", lastSlot.start + 1, lastSlot.end - 1).replace(/(00)+$/u, ""), "hex"),
+  ),
   (cms) => {
     const signed = Buffer.from(signedTwice).fill("0", lastSlot.start + 1, lastSlot.end - 1);
     signed.write(Buffer.from(cms).toString("hex"), lastSlot.start + 1);
@@ -168,11 +174,15 @@ property(
 
 const update = (await saveAgain(signedTwice)).subarray(signedTwice.length);
 
-property("a damaged update passes only with the drawn pages", fc.tuple(mutated(update), fc.boolean()), ([added, isBlank]) => {
-  const { problem, pages } = checkCopy(Buffer.concat([signedTwice, added]), isBlank);
-  expect(problem ?? pages).toMatch(/^(same|edited|unsupported)$/u);
-  return problem ?? "passed";
-});
+property(
+  "a damaged update passes only with the drawn pages",
+  fc.tuple(mutated(update), fc.boolean()),
+  ([added, isBlank]) => {
+    const { problem, pages } = checkCopy(Buffer.concat([signedTwice, added]), isBlank);
+    expect(problem ?? pages).toMatch(/^(same|edited|unsupported)$/u);
+    return problem ?? "passed";
+  },
+);
 
 const streamSize = fc.oneof(fc.nat(200), fc.integer({ min: 4090, max: 4100 }), fc.nat(70_000));
 const stream = fc

@@ -88,9 +88,10 @@ export function findPdfObjects(bytes: Buffer, budget: InspectionBudget, decrypt?
     const value = readStatementOrValue(location, bytes, charged);
     const { generation } = location;
     if (!value || !decrypt || generation === undefined) return value;
-    return mapStrings(value, (text) =>
-      decrypt("string", Buffer.from(text, "latin1"), { number, generation }).toString("latin1"),
-    );
+    return mapStrings(value, (text) => {
+      charged.spend();
+      return decrypt("string", Buffer.from(text, "latin1"), { number, generation }).toString("latin1");
+    });
   };
   const locationsOf = (number: number) => locations.get(number) ?? [];
   const values = (number: number) => locationsOf(number).flatMap((location) => read(number, location, budget) ?? []);

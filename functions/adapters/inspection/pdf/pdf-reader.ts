@@ -154,8 +154,11 @@ function readString(reader: Reader): PdfValue {
   let depth = 0;
   for (let offset = reader.offset; offset < bytes.length; offset += 1) {
     const byte = bytes[offset];
-    if (byte === 0x5c) offset += 1;
-    else if (byte === 0x28) depth += 1;
+    if (byte === 0x5c) {
+      // Each escape is a match that is held in memory until all are replaced.
+      chargeValue(reader);
+      offset += 1;
+    } else if (byte === 0x28) depth += 1;
     else if (byte === 0x29) {
       depth -= 1;
       if (depth > 0) continue;

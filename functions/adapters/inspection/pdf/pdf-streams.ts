@@ -68,7 +68,7 @@ export function decompressStream(stream: PdfStream, budget: InspectionBudget): B
     throw new InvalidFile("damaged", ...filters);
 
   const unpacked = budget.inflate(data, "zlib");
-  return undoPredictor(unpacked, getDecodeParameters(dictionary));
+  return undoPredictor(unpacked, getDecodeParameters(dictionary), budget);
 }
 
 function getDecodeParameters(dictionary: PdfDictionary): PdfDictionary | undefined {
@@ -82,7 +82,7 @@ function getDecodeParameters(dictionary: PdfDictionary): PdfDictionary | undefin
 const noPredictor = 1;
 const firstPngPredictor = 10;
 
-function undoPredictor(bytes: Buffer, parameters: PdfDictionary | undefined): Buffer {
+function undoPredictor(bytes: Buffer, parameters: PdfDictionary | undefined, budget: InspectionBudget): Buffer {
   if (!parameters) return bytes;
   const predictor = getDictInteger(parameters, "Predictor") ?? noPredictor;
   if (predictor === noPredictor) return bytes;
@@ -93,17 +93,18 @@ function undoPredictor(bytes: Buffer, parameters: PdfDictionary | undefined): Bu
   const bitsPerColour = getDictInteger(parameters, "BitsPerComponent") ?? 8;
   const hasOneBytePerColumn = colours === 1 && bitsPerColour === 8;
   if (!hasOneBytePerColumn || columns < 1) throw new InvalidFile("damaged", "Predictor");
-  return undoPngFilters(bytes, columns);
+  return undoPngFilters(bytes, columns, budget);
 }
 
 /** Each row begins with one more byte, which names its filter. */
-function undoPngFilters(bytes: Buffer, columns: number): Buffer {
+function undoPngFilters(bytes: Buffer, columns: number, budget: InspectionBudget): Buffer {
   const rows = Math.floor(bytes.length / (columns + 1));
   const result = Buffer.alloc(rows * columns);
   for (let row = 0; row < rows; row += 1) {
     const filter = bytes[row * (columns + 1)] ?? 0;
     for (let column = 0; column < columns; column += 1) {
       const offset = row * columns + column;
+      if (offset % 2 ** 16 === 0) budget.checkCpu();
       const left = column > 0 ? (result[offset - 1] ?? 0) : 0;
       const above = row > 0 ? (result[offset - columns] ?? 0) : 0;
       const corner = column > 0 && row > 0 ? (result[offset - columns - 1] ?? 0) : 0;

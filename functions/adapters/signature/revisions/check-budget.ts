@@ -14,13 +14,13 @@ export type CheckBudget = {
 
 const limits = {
   ...defaultInspectionLimits,
-  // The time is read between steps. A second of the inspection's 4 is left for the step that is under way.
-  cpuMs: 3_000,
+  // The time is read between steps. The rest of the inspection's 4 seconds is left for the step that is under way.
+  cpuMs: 2_500,
   inflatedBytes: 64 * 2 ** 20,
 };
 
 /** Starts the budget. Everything that it pays for is synchronous, so two checks never hold memory at once. */
 export const startCheckBudget = (): CheckBudget => ({
   passing: createInspectionBudget({ ...limits, values: Infinity }),
-  kept: createInspectionBudget({ ...limits, values: 1_000_000 }),
+  kept: createInspectionBudget({ ...limits, values: 500_000 }),
 });

@@ -39,7 +39,9 @@ export function createCrossReferenceCheck(file: OpenedPdf): (revision: Revision)
     try {
       const sections = readCrossReferences(revision);
       if (!isDeepStrictEqual(sections.root, revision.root)) return false;
-      return iterateReachable(revision, sections.root, listReferences).every((one) => isListed(revision, sections, one));
+      return iterateReachable(revision, sections.root, listReferences).every((one) =>
+        isListed(revision, sections, one),
+      );
     } catch (error) {
       // Each viewer repairs damaged sections in its own way, so nobody can tell what it would show.
       if (error instanceof InvalidFile && error.details[0] === "xref") return false;
@@ -86,7 +88,9 @@ function isAmbiguous(trailer: PdfDictionary, trailers: ReadonlyMap<number, PdfDi
   const hybridStream = trailers.get(getDictInteger(trailer, "XRefStm") ?? -1);
   if (!hybridStream) return false;
   const leadsElsewhere = (link: PdfValue) => !isDeepStrictEqual(link, getDictValue(trailer, "Prev"));
-  return listDictValues(hybridStream, "Prev").some(leadsElsewhere) || listDictValues(hybridStream, "XRefStm").length > 0;
+  return (
+    listDictValues(hybridStream, "Prev").some(leadsElsewhere) || listDictValues(hybridStream, "XRefStm").length > 0
+  );
 }
 
 function* iterateReachable(

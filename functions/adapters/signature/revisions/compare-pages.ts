@@ -23,7 +23,7 @@ export function showsSamePages(copy: ShownDocument, original: ShownDocument): bo
     values.push([page.resources, drawn.resources]);
     for (const [note, drawnNote] of notes) for (const key of noteKeys) values.push([note.get(key), drawnNote.get(key)]);
   }
-  return areSameValues(values);
+  return areSameValues(values, copy.budget);
 }
 
 const noteKeys = ["Subtype", "Rect", "Contents", "V", "AP"];
@@ -87,7 +87,9 @@ export function removeLetterheadAdditions(document: ShownDocument, earlier: Show
     iterateMarks(data.readOperators(), page.resources, document.budget).some(isBelow);
   const contents = page.contents.slice(0, page.contents.findLastIndex(isKept) + 1);
 
-  for (const kind of page.resources?.keys() ?? [])
+  for (const kind of page.resources?.keys() ?? []) {
+    document.budget.passing.checkCpu();
     page.resources?.getDictionary(kind)?.keepOnly(new Set(earlierPage.resources?.getDictionary(kind)?.keys()));
+  }
   return { ...document, pages: [{ ...page, annotations, contents }, ...laterPages] };
 }

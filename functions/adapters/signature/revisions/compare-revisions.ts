@@ -82,7 +82,7 @@ function showsSame(before: ShownDocument, after: ShownDocument, signedLength: nu
     values.push([page.resources, later.resources]);
     for (const pair of annotations) values.push(...pairAppearances(pair));
   }
-  return areSameValues(values);
+  return areSameValues(values, after.budget);
 }
 
 /** A signer may add a field, fill one that waits for her, or prepare one for the next signer. */

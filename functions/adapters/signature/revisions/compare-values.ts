@@ -1,4 +1,5 @@
 import { InvalidFile } from "../../inspection/invalid-file.ts";
+import type { CheckBudget } from "./check-budget.ts";
 import type { Resolved, ResolvedDictionary } from "./resolved-objects.ts";
 import { isSameData } from "./stream-data.ts";
 
@@ -7,10 +8,10 @@ export type ValuePair = readonly [Resolved | undefined, Resolved | undefined];
 /** Entries that say how a stream is stored. */
 const storageKeys: ReadonlySet<string> = new Set(["Length", "Filter", "DecodeParms"]);
 
-const maxPairs = 300_000;
+const maxPairs = 200_000;
 
 /** Returns whether each pair is equal, with all that it refers to, whatever the object numbers and the compression. */
-export function areSameValues(pairs: readonly ValuePair[]): boolean {
+export function areSameValues(pairs: readonly ValuePair[], budget: CheckBudget): boolean {
   // A form may use the resources that list it, so a pair that was met before is not compared again.
   const partners = new Map<Resolved | undefined, Set<Resolved | undefined>>();
   const pending: ValuePair[] = [];
@@ -18,7 +19,7 @@ export function areSameValues(pairs: readonly ValuePair[]): boolean {
 
   const admit = (pair: ValuePair): boolean => {
     const [one, other] = pair;
-    if (!isContainer(one) && !isContainer(other)) return describeScalar(one) === describeScalar(other);
+    if (!isContainer(one) && !isContainer(other)) return isSameScalar(one, other, budget);
     const met = partners.get(one) ?? new Set();
     if (met.has(other)) return true;
 
@@ -37,10 +38,14 @@ export function areSameValues(pairs: readonly ValuePair[]): boolean {
 const isContainer = (value: Resolved | undefined): boolean =>
   value?.kind === "array" || value?.kind === "dictionary" || value?.kind === "stream";
 
-/** Programs that rewrite a file round its numbers. */
-function describeScalar(value: Resolved | undefined): string {
-  if (value?.kind === "number") return value.value.toFixed(2);
-  return value && "text" in value ? `${value.kind} ${value.text}` : "";
+function isSameScalar(one: Resolved | undefined, other: Resolved | undefined, budget: CheckBudget): boolean {
+  if (one === other) return true;
+  // Programs that rewrite a file round its numbers.
+  if (one?.kind === "number" && other?.kind === "number") return one.value.toFixed(2) === other.value.toFixed(2);
+  if (!one || !other || !("text" in one && "text" in other)) return false;
+
+  budget.passing.spend(one.text.length >> 12);
+  return one.kind === other.kind && one.text === other.text;
 }
 
 /** Returns the pairs on which two containers' equality depends, or undefined if they differ already. */

@@ -45,7 +45,11 @@ export function readShownDocument({ file: { budget }, root, resolve }: Revision)
 function* iterateLeaves(node: Resolved | undefined, visited: Set<Resolved>): Generator<ResolvedDictionary> {
   if (node?.kind !== "dictionary") return;
   const kids = node.getArray("Kids");
-  if (!kids) return yield node;
+  if (!kids) {
+    yield node;
+    return;
+  }
+
   // Viewers disagree on whether a page with children is a page.
   if (visited.has(node) || node.getName("Type") === "Page") throw new InvalidFile("damaged", "page-tree");
 

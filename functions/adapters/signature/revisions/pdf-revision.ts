@@ -4,13 +4,7 @@ import { type ObjectLocation, type PdfObjects, readStreamData } from "../../insp
 import { getDictValue, type PdfValue } from "../../inspection/pdf/pdf-reader.ts";
 import type { PdfStream } from "../../inspection/pdf/pdf-streams.ts";
 import type { CheckBudget } from "./check-budget.ts";
-import {
-  listOneOrMany,
-  type Resolved,
-  ResolvedArray,
-  ResolvedDictionary,
-  type Resolver,
-} from "./resolved-objects.ts";
+import { listOneOrMany, type Resolved, ResolvedArray, ResolvedDictionary, type Resolver } from "./resolved-objects.ts";
 import { createStreamData, type StreamData } from "./stream-data.ts";
 
 /** A PDF that is scanned once for all its revisions. */
@@ -47,7 +41,16 @@ export function openPdf(pdf: Uint8Array, budget: CheckBudget): OpenedPdf {
   const { objects, isEncrypted } = findDecryptedObjects(bytes, budget.passing);
   openObjectStreams(objects, budget.passing);
   const streamsByStart = new Map(objects.streams.map((stream) => [stream.start, stream]));
-  return { bytes, headerOffset, objects, isEncrypted, budget, streamsByStart, values: new Map(), streamData: new Map() };
+  return {
+    bytes,
+    headerOffset,
+    objects,
+    isEncrypted,
+    budget,
+    streamsByStart,
+    values: new Map(),
+    streamData: new Map(),
+  };
 }
 
 /** Reads the file's first `length` bytes, or all of it. An object that ends after them does not belong to them. */
@@ -111,15 +114,20 @@ function createResolver(source: RevisionSource): Resolver {
 }
 
 /** The length and the filters may stand in other objects, which a later revision can define again. */
-function loadStreamData({ file, bytes }: RevisionSource, stream: PdfStream, dictionary: ResolvedDictionary): StreamData {
+function loadStreamData(
+  { file, bytes }: RevisionSource,
+  stream: PdfStream,
+  dictionary: ResolvedDictionary,
+): StreamData {
   const length = dictionary.get("Length");
   const stored =
     file.isEncrypted || length?.kind !== "number" ? stream.data : readStreamData(bytes, stream.dataStart, length.value);
   const filters = listOneOrMany(dictionary.get("Filter")).map((one) => (one?.kind === "name" ? one.text : ""));
   file.budget.passing.spend(stored.length >> 12);
 
+  const created = createStreamData(stored, filters, file.budget.kept);
   const key = `${stream.start} ${stored.length} ${filters.join()}`;
-  const data = file.streamData.get(key) ?? createStreamData(stored, filters, file.budget.kept);
+  const data = file.streamData.get(key) ?? created;
   file.streamData.set(key, data);
   return data;
 }

@@ -24,15 +24,23 @@ type StreamSummary = {
 const pictureFilters = /DCT|JPX|CCITT|JBIG2/u;
 
 export function createStreamData(stored: Buffer, filters: readonly string[], budget: InspectionBudget): StreamData {
+  if (filters.length > maxFilters) throw new InvalidFile("decompression-bomb", "filters");
+
   const unpack = () => applyFilters(stored, filters, budget);
   let summary: StreamSummary | undefined;
 
   const summarise = (): StreamSummary => {
-    if (filters.some((filter) => pictureFilters.test(filter))) return { hash: hash("sha256", stored), isWrapper: false };
+    if (filters.some((filter) => pictureFilters.test(filter)))
+      return { hash: hash("sha256", stored), isWrapper: false };
     const bytes = unpack();
     return { hash: hash("sha256", bytes), isWrapper: !/[^qQ\s]/u.test(bytes.toString("latin1")) };
   };
-  return { stored, filters, readOperators: () => unpack().toString("latin1"), summarise: () => (summary ??= summarise()) };
+  return {
+    stored,
+    filters,
+    readOperators: () => unpack().toString("latin1"),
+    summarise: () => (summary ??= summarise()),
+  };
 }
 
 export function isSameData(one: StreamData, other: StreamData): boolean {
@@ -43,7 +51,6 @@ export function isSameData(one: StreamData, other: StreamData): boolean {
 
 /** Each filter's output is capped and charged before the next filter reads it. */
 function applyFilters(stored: Buffer, filters: readonly string[], budget: InspectionBudget): Buffer {
-  if (filters.length > maxFilters) throw new InvalidFile("decompression-bomb", "filters");
   if (filters.length === 0) budget.spendBytes(stored.length);
   return filters.reduce((bytes, filter) => applyFilter(bytes, filter, budget), stored);
 }

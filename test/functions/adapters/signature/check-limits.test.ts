@@ -1,7 +1,6 @@
 // @module-tag premerge
 
 import { deflateSync } from "node:zlib";
-import { ObjectIdentifier, Sequence } from "asn1js";
 import { PDFName } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { InvalidFile } from "#functions/adapters/inspection/invalid-file.ts";
@@ -41,7 +40,10 @@ describe.each<[string[], (length: number) => Buffer]>([
   ])("to %i bytes has the problem %s", async (length, problem) => {
     const withFields = await addField(await addField(await signWithToken(paper), { depth: 0 }), { depth: 0 });
     const packed = await editLastAnnotation(withFields, (field, { doc: { context } }) => {
-      field.set(PDFName.of("AP"), context.obj({ N: context.register(context.stream(pack(length), { Filter: filters })) }));
+      field.set(
+        PDFName.of("AP"),
+        context.obj({ N: context.register(context.stream(pack(length), { Filter: filters })) }),
+      );
     });
     expect(findProblem(await signWithToken(packed))).toBe(problem);
   });
@@ -87,8 +89,8 @@ it.each([
 });
 
 it("parses no identifier with thousands of arcs", () => {
-  const identifier = new ObjectIdentifier({ value: `1.2${".3".repeat(2000)}` });
-  expect(() => parseBer(new Uint8Array(new Sequence({ value: [identifier] }).toBER()))).toThrow(TypeError);
+  const identifier = Buffer.concat([Buffer.from("0683030000", "hex"), Buffer.alloc(0x03_00_00, 1)]);
+  expect(() => parseBer(identifier)).toThrow(InvalidFile);
 });
 
 it("calls a signed file unsupported if its pages cannot be read, and takes such a scan", async () => {
@@ -106,4 +108,14 @@ it("calls a signed file unsupported if its pages cannot be read, and takes such 
     hasUnverifiedSigner: false,
     pages: "other",
   });
+});
+
+it("compares a long string that thousands of references share, and reads none with a million escapes", () => {
+  const withString = (text: string) => {
+    const page = `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /A [${"4 0 R ".repeat(5000)}] >> >>`;
+    const pdf = makePdf({ 3: page, 4: `(${text})` });
+    return checkSignedCopy({ signed: pdf, drawn: Buffer.from(pdf) }).pages;
+  };
+  expect(withString("a".repeat(100_000))).toBe("same");
+  expect(withString("\\n".repeat(1_000_000))).toBe("other");
 });

@@ -24,7 +24,12 @@ const forged = aStream(content, "0 0 500 500 re f");
 
 /** Object numbers, each with the text at which its entry points, or with null if it is free. */
 type Entries = readonly (readonly [number, string | null])[];
-type Update = { readonly body?: string; readonly entries?: Entries; readonly keys?: string; readonly hiddenKeys?: string };
+type Update = {
+  readonly body?: string;
+  readonly entries?: Entries;
+  readonly keys?: string;
+  readonly hiddenKeys?: string;
+};
 type Form = "table" | "stream" | "hybrid";
 
 const pad = (value: number, length: number, radix = 10) => value.toString(radix).padStart(length, "0");
@@ -140,8 +145,14 @@ it("accepts padding after the signature", () => {
 
 it.each([
   ["repeats the trailer's `Prev` changes nothing", `/Prev ${findStartXref(signed)}`, undefined],
-  ["links to another section is an edit", `/Prev ${findStartXref(signed.subarray(0, signed.indexOf("%%EOF") + 6))}`, "edited"],
+  [
+    "links to another section is an edit",
+    `/Prev ${findStartXref(signed.subarray(0, signed.indexOf("%%EOF") + 6))}`,
+    "edited",
+  ],
   ["links to a further stream is an edit", `/XRefStm ${findStartXref(signed)}`, "edited"],
 ])("a hybrid section's stream that %s", (_how, hiddenKeys, problem) => {
-  expect(findProblem(append(signed, "hybrid", { body: genuine, entries: [[content, genuine]], hiddenKeys }))).toBe(problem);
+  expect(findProblem(append(signed, "hybrid", { body: genuine, entries: [[content, genuine]], hiddenKeys }))).toBe(
+    problem,
+  );
 });

@@ -38,7 +38,11 @@ const digestOf = (hash: string, bytes: Uint8Array) => createHash(hash).update(by
 /** Signs as an office's token does, by default with SHA-1, in the first empty signature field or an invisible one. */
 export async function signWithToken(pdf: Uint8Array, token: Token = {}): Promise<Uint8Array> {
   const metadata = { at: "2022-10-03T02:00:00.000Z", reason: "", name: "" };
-  const { bytes, contentsRange } = await addSignaturePlaceholder(pdf, metadata, 2048 + 50 * (token.revokedEntries ?? 0));
+  const { bytes, contentsRange } = await addSignaturePlaceholder(
+    pdf,
+    metadata,
+    2048 + 50 * (token.revokedEntries ?? 0),
+  );
   const content = Buffer.concat([bytes.subarray(0, contentsRange.start), bytes.subarray(contentsRange.end)]);
   bytes.set(Buffer.from(buildCms(content, token).toString("hex")), contentsRange.start + 1);
   return bytes;
@@ -81,7 +85,9 @@ function buildCms(content: Uint8Array, token: Token): Buffer {
 }
 
 function aRevocationList(entries: number): Attribute {
-  const reason = new Sequence({ value: [new ObjectIdentifier({ value: "2.5.29.21" }), octets(Uint8Array.of(10, 1, 1))] });
+  const reason = new Sequence({
+    value: [new ObjectIdentifier({ value: "2.5.29.21" }), octets(Uint8Array.of(10, 1, 1))],
+  });
   const date = new UTCTime({ valueDate: new Date("2022-01-01") });
   const entry = new Sequence({ value: [new Integer({ value: 2 ** 30 }), date, new Sequence({ value: [reason] })] });
   const list = new Sequence({ value: Array.from({ length: entries }, () => entry) });

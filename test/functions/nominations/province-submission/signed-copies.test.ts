@@ -172,7 +172,10 @@ describe("a file is checked once", () => {
     async function uploadAsBefore(bytes: Uint8Array) {
       await upload(bytes);
       const files = await deps.submissions.listFiles(id);
-      await deps.submissions.save(await find(), files.map((one) => ({ ...one, copyFacts: undefined })));
+      await deps.submissions.save(
+        await find(),
+        files.map((one) => ({ ...one, copyFacts: undefined })),
+      );
     }
 
     it("at the first view", async () => {
@@ -276,7 +279,12 @@ describe("another PDF that the system drew", () => {
   });
 
   it("downloads under a name of its own, as does each redrawing", async () => {
-    const papers = [await drawList([an]), await drawList([binh]), await drawList([an], "8"), await drawList([cuc], "8")];
+    const papers = [
+      await drawList([an]),
+      await drawList([binh]),
+      await drawList([an], "8"),
+      await drawList([cuc], "8"),
+    ];
     const names = papers.flatMap((paper) => [paper.drawn.name, paper.certificateSheets!.name]);
     expect(new Set(names).size).toBe(8);
     const word = await deps.request("lan", `${id}?file=word`);
