@@ -4,11 +4,7 @@ import { cancelIfNoAwardeesLeft } from "#functions/decisions/record/end-decision
 import { restartDecisionWorkflow } from "#functions/decisions/record/restart-workflow.ts";
 import { idleThresholdSeconds } from "#functions/nominations/stages/reconcile-nomination.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import {
-  notifyDeputiesOfWithdrawals,
-  recordWithdrawals,
-  type WithdrawalDeps,
-} from "#functions/votes/results/record-withdrawals.ts";
+import { recordWithdrawals, type WithdrawalDeps } from "#functions/votes/results/record-withdrawals.ts";
 import { loadLogSince, startOfReview } from "#functions/votes/seats/changed-voters/load-voter-changes.ts";
 import {
   refreshVoterChanges,
@@ -26,7 +22,7 @@ import { addSeconds } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { createSweepSteps, type SweepSteps } from "./sweep-steps.ts";
 
-type SessionDeps = WithdrawalDeps & VoterChangeDeps & Pick<Deps, "executions" | "links" | "publicUrl" | "seating">;
+type SessionDeps = WithdrawalDeps & VoterChangeDeps & Pick<Deps, "executions" | "links" | "publicUrl">;
 
 /**
  * Reconciles unfinished sessions with their workflows: starts or restarts missing executions, and wakes those that
@@ -61,9 +57,7 @@ async function refreshSession(deps: SessionDeps, id: Id, seatLog: readonly SeatE
   if (!stored || stored.done) return undefined;
 
   const seated = stored.state === "open" ? await recordMissedHandovers(deps, stored, seatLog) : stored;
-  const current = await recordWithdrawals(deps, seated);
-  await notifyDeputiesOfWithdrawals(deps, current);
-  return followTieBreakerSeat(deps, current);
+  return followTieBreakerSeat(deps, await recordWithdrawals(deps, seated));
 }
 
 /** Returns whether the workflow had to be woken, started or restarted. */

@@ -22,7 +22,6 @@ export const sweepDependencies = [
   providers.registry,
   providers.registrySheets,
   providers.seatChanges,
-  providers.seating,
   providers.sessions,
   providers.submissions,
   providers.taskSources,

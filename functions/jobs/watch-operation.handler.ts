@@ -5,6 +5,7 @@ import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { recordMetric, reportFailure } from "#functions/platform/report-failure.ts";
 import { step } from "#functions/serving/step.ts";
+import { notifyDeputiesOfWithdrawals } from "#functions/votes/results/record-withdrawals.ts";
 import {
   cutOffOutages,
   listLostPeriods,
@@ -35,6 +36,7 @@ const dependencies = [
   providers.probeVotingKeys,
   providers.publicUrl,
   providers.registry,
+  providers.seating,
   providers.sessions,
 ];
 
@@ -65,6 +67,7 @@ export async function watchOperation(deps: WatchDeps, input: WatchOperationInput
   // Voters get one email, when the outage is over. Only a copy's first check extends, for the time since its backup.
   const isUnreachable = input.lineDownSince !== undefined || (isHeld && wasUnreachable);
   const extended = isVotingPossible && !isUnreachable ? await mapInBatches(open, ({ id }) => extend(deps, id)) : [];
+  await mapInBatches(open, ({ id }) => notifyDeputies(deps, id));
   const silentVotes = await findSilentVotes(deps, open, known);
   if (open.length + known.length > 0) await deps.operation.update((status) => ({ ...status, silentVotes }));
 
@@ -174,6 +177,11 @@ async function extend(deps: WatchDeps, id: Id): Promise<boolean> {
     return false;
   }
 }
+
+const notifyDeputies = (deps: WatchDeps, id: Id): Promise<void> =>
+  notifyDeputiesOfWithdrawals(deps, id).catch((error: unknown) => {
+    reportFailure(error, { metric: "FollowUpFailures", operation: "Tell deputies of a withdrawal", recordId: id });
+  });
 
 /** Checks the open votes and those that were silent before, and warns of each silence once. */
 async function findSilentVotes(

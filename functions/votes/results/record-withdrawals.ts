@@ -1,6 +1,7 @@
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Id } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadSeatedDeputies, loadSeatedMembers } from "../session/seated-members.ts";
@@ -54,8 +55,11 @@ export async function removeFromVote(
   }
 }
 
-const hasWithdrawalInOpenRound = ({ state, round, withdrawn = [] }: Session): boolean =>
-  state === "open" && withdrawn.at(-1)?.round === round;
+const hasWithdrawalInOpenRound = ({
+  state,
+  round,
+  withdrawn = [],
+}: Pick<Session, "round" | "state" | "withdrawn">): boolean => state === "open" && withdrawn.at(-1)?.round === round;
 
 async function notifyMembers(deps: WithdrawalDeps, session: Session): Promise<void> {
   if (!hasWithdrawalInOpenRound(session)) return;
@@ -63,12 +67,17 @@ async function notifyMembers(deps: WithdrawalDeps, session: Session): Promise<vo
   await deps.mailer.send(...members.map((member) => buildWithdrawalMail(session, member)));
 }
 
-/** Left to the sweep, so that a unit's pages need no access to the ballots' table. Idempotent. */
+/** Left to `WatchOperation`, because neither a unit's pages nor the sweep may reach the ballot table. Idempotent. */
 export async function notifyDeputiesOfWithdrawals(
-  deps: WithdrawalDeps & Pick<Deps, "seating">,
-  session: Session,
+  deps: Pick<Deps, "clock" | "mailer" | "registry" | "seating" | "sessions">,
+  sessionId: Id,
 ): Promise<void> {
-  if (!hasWithdrawalInOpenRound(session)) return;
+  // The lists are most of a session's size, and this runs every few minutes.
+  const head = await deps.sessions.findUncounted(sessionId);
+  if (head && !hasWithdrawalInOpenRound(head)) return;
+
+  const session = await deps.sessions.find(sessionId);
+  if (!session || !hasWithdrawalInOpenRound(session)) return;
   const deputies = await loadSeatedDeputies(deps, session);
   await deps.mailer.send(...deputies.map((deputy) => buildWithdrawalMail(session, deputy)));
 }

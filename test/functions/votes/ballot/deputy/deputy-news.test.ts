@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { cancelSessionRoute } from "#functions/votes/session/manage/cancel-session.handler.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
@@ -40,6 +41,7 @@ it("tells a deputy once of a withdrawal", async () => {
   const before = (await deps.nominations.find(anId("n", 1)))!;
   await deps.nominations.save({ before, after: { ...before, state: "closed", ending: "withdrawn" }, events: [] });
   await sweepDeadlines(deps);
-  await sweepDeadlines(deps);
+  await watchOperation(deps, {});
+  await watchOperation(deps, {});
   expect(deputyMails("ballot-changed")).toHaveLength(1);
 });
