@@ -1,5 +1,6 @@
 import type { OpinionScan, PinnedScan } from "#schemas/ballots/opinion.ts";
 import type { WrittenOpinion } from "#schemas/ballots/written-opinion.ts";
+import type { Instant } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { normaliseForMatch } from "#schemas/values/normalise-text.ts";
@@ -76,3 +77,6 @@ export function findOwnScan(
   const { sessionId: _session, personId: _person, receivedAt: _at, uploadedBy: _by, state: _state, ...pin } = last;
   return pin;
 }
+
+/** One entry in the log of an opinion's second readers. */
+export type Naming = { readonly name: string; readonly namedBy: string; readonly at: Instant };

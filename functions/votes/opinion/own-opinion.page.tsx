@@ -4,7 +4,7 @@ import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { opinionMessages } from "./opinion.messages.ts";
-import type { Naming } from "./readers.ts";
+import type { Naming } from "./opinion.rules.ts";
 import { NamingLog } from "./second-reader.page.tsx";
 
 type Props = {

@@ -9,7 +9,7 @@ import type { Session, Voter } from "#schemas/votes/session.ts";
 import { administratorSeat, deskSeat } from "#schemas/work/obligation.ts";
 import { loadOverseerSeat, loadSessionCluster } from "../session/find-session.ts";
 import { getOpinionReaderRole, type OpinionReaderRole } from "../session/session-body.rules.ts";
-import { findSecondReaderId, isOwnOpinion } from "./opinion.rules.ts";
+import { findSecondReaderId, isOwnOpinion, type Naming } from "./opinion.rules.ts";
 
 type ReaderDeps = Pick<Deps, "clock" | "registry">;
 type Member = Pick<Voter, "name" | "personId">;
@@ -65,10 +65,11 @@ export async function loadSecondReaderId(
 }
 
 /** Loads the log of an opinion's second readers, with names in place of ids. */
-export async function loadNamings({ registry }: Pick<Deps, "registry">, { secondReaders = [] }: WrittenOpinion) {
+export async function loadNamings(
+  { registry }: Pick<Deps, "registry">,
+  { secondReaders = [] }: WrittenOpinion,
+): Promise<Naming[]> {
   const people = await registry.findPeople(secondReaders.flatMap(({ personId, namedBy }) => [personId, namedBy]));
   const nameOf = (personId: string) => people.find(({ id }) => id === personId)?.name ?? personId;
   return secondReaders.map(({ personId, namedBy, at }) => ({ name: nameOf(personId), namedBy: nameOf(namedBy), at }));
 }
-
-export type Naming = Awaited<ReturnType<typeof loadNamings>>[number];

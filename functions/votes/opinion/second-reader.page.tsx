@@ -7,7 +7,7 @@ import type { Language } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { opinionMessages } from "./opinion.messages.ts";
-import type { Naming } from "./readers.ts";
+import type { Naming } from "./opinion.rules.ts";
 
 /** A post without the field names the default. */
 export function secondReaderForm(language: Language, choices: readonly Person[], defaultId: string | undefined) {

@@ -114,3 +114,10 @@ export function getOpinionReaderRole(
   const isClusterMember = viewer.seats.some((seat) => cluster.members.includes(seat.organisationId));
   return isDesk && !isClusterMember ? "compares" : undefined;
 }
+
+/** What the first nominees in a vote's queue show: whether any waits, and under which meeting's record. */
+export type QueuePeek = {
+  readonly isWaiting: boolean;
+  readonly meetingId?: string | undefined;
+  readonly returnedMeetingId?: string | undefined;
+};

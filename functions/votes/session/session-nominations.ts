@@ -15,7 +15,7 @@ import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Candidate, Session, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
 import type { PlaceHolders } from "./places.rules.ts";
-import { voteStageForBody, type SessionBody } from "./session-body.rules.ts";
+import { type QueuePeek, voteStageForBody, type SessionBody } from "./session-body.rules.ts";
 
 export type WaitingList = {
   readonly nominations: readonly ListedNomination[];
@@ -37,12 +37,6 @@ export type WaitingListWithHistory = WaitingList &
     /** The same for all seasons that share a cluster's places with this one. */
     readonly ofYear: PlaceHolders;
   };
-
-export type QueuePeek = {
-  readonly isWaiting: boolean;
-  readonly meetingId?: string | undefined;
-  readonly returnedMeetingId?: string | undefined;
-};
 
 type ListingDeps = Pick<Deps, "nominations" | "sessions">;
 

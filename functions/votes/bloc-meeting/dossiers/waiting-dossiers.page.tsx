@@ -1,14 +1,16 @@
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 import { formatCandidateScores } from "../../ballot/ballot.messages.ts";
 import { listCandidateFacts } from "../../session/view/candidate-facts.rules.ts";
-import type { BlocInSeason } from "../meeting-context.ts";
 import { waitingDossierMessages } from "./waiting-dossiers.messages.ts";
 
-type Props = BlocInSeason & {
+type Props = {
+  readonly season: Season;
+  readonly bloc: Cluster;
   readonly candidates: readonly Candidate[];
   /** Otherwise the viewer sees only the names. */
   readonly mayRead: boolean;

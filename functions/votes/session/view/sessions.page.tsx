@@ -23,7 +23,7 @@ import { waitingDossierMessages } from "../../bloc-meeting/dossiers/waiting-doss
 import { type ListedSilentVote, SilentVoteNotices } from "../../turnout/silence.page.tsx";
 import { waitingDossiersPath } from "../bloc-paths.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
-import type { QueuePeek } from "../session-nominations.ts";
+import type { QueuePeek } from "../session-body.rules.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { ownBallotMessages } from "./own-ballot.messages.ts";
 
