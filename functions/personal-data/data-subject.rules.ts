@@ -22,10 +22,12 @@ export type DataSubject = {
   readonly passkeys: readonly Passkey[];
   readonly apiKeys: readonly ApiKey[];
   readonly corrections: readonly SeatEvent[];
-  /** All that were sent from the address, which an erasure covers. */
+  /** The objections from the address in the subject's present or former name. */
   readonly objections: readonly Objection[];
-  /** Those of `objections` whose author a page may name. */
-  readonly namedObjections: readonly Objection[];
+  /** Those from the address whose author no page may name. Nobody can tell whose they are, so an erasure covers them. */
+  readonly unnamedObjections: readonly Objection[];
+  /** The other people who objected from the address. Their objections are neither exported nor erased. */
+  readonly otherObjectors: readonly string[];
   readonly nominations: readonly { nomination: Nomination; fileNames: readonly string[] }[];
   readonly awards: readonly PastAward[];
   /** The entered awards that do not count, and so are not among `awards`. */
@@ -44,25 +46,31 @@ export type Obstacle = "erased" | "nothing" | "seat" | "work";
 export const listJoinRequests = ({ organisations, person }: DataSubject): Organisation[] =>
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
 
-/** Selects the objections in the subject's present or former name. Others may have written from her mailbox. */
-export function selectOwnObjections({ name, person, corrections, namedObjections }: DataSubject): Objection[] {
-  const names = [
-    name,
-    ...(person?.formerly ?? []).map((former) => former.name),
-    ...corrections.flatMap(({ facts }) => facts["fromName"] ?? []),
+/** The objections that were sent from one address, by whether a page may name their author. */
+export type SentObjections = { readonly named: readonly Objection[]; readonly unnamed: readonly Objection[] };
+
+/** Offices share mailboxes, so only the name tells a subject's objections from those of others. */
+export function withObjections(subject: DataSubject, { named, unnamed }: SentObjections): DataSubject {
+  const ownNames = [
+    subject.name,
+    ...(subject.person?.formerly ?? []).map((former) => former.name),
+    ...subject.corrections.flatMap(({ facts }) => facts["fromName"] ?? []),
   ];
-  return namedObjections.filter((objection) => names.some((one) => isSameName(one, objection.name)));
+  const objections = named.filter(({ name }) => ownNames.some((own) => isSameName(own, name)));
+
+  const names = named.filter((objection) => !objections.includes(objection)).map(({ name }) => name);
+  const otherObjectors = names.filter((name, index) => names.findIndex((other) => isSameName(other, name)) === index);
+  return { ...subject, objections, unnamedObjections: unnamed, otherObjectors };
 }
 
-/** Names each other person who objected from the subject's mailbox, once. */
-export function listOtherObjectors(subject: DataSubject): string[] {
-  const own = selectOwnObjections(subject);
-  const names = subject.namedObjections.filter((objection) => !own.includes(objection)).map(({ name }) => name);
-  return names.filter((name, index) => names.findIndex((other) => isSameName(other, name)) === index);
-}
+export const listErasableObjections = ({ objections, unnamedObjections }: DataSubject): Objection[] => [
+  ...objections,
+  ...unnamedObjections,
+];
 
 export function findStoredObstacle(subject: DataSubject, today: LocalDate): Obstacle | undefined {
-  const { email, person, objections } = subject;
+  const { email, person } = subject;
+  const objections = listErasableObjections(subject);
   if (email === undefined || (!person && objections.length === 0)) return "nothing";
   if (isErasedAddress(email)) return "erased";
   if (listLiveTerms(subject.terms, subject.organisations, today).length > 0) return "seat";

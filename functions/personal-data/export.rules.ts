@@ -8,7 +8,7 @@ import type { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { eraseIfAddress, isErasedAddress } from "#schemas/values/erased.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
-import { listJoinRequests, selectOwnObjections, type DataSubject } from "./data-subject.rules.ts";
+import { listJoinRequests, type DataSubject } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 
 type Labels = (typeof exportMessages)[Language];
@@ -57,7 +57,7 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       answer: joining?.answer && exportMessages[language].answers[joining.answer.given],
       reason: joining?.answer?.reason,
     })),
-    objections: selectOwnObjections(subject).map(({ nominee, text, at, answeredAt, ...objector }) => ({
+    objections: subject.objections.map(({ nominee, text, at, answeredAt, ...objector }) => ({
       name: objector.name,
       nominee,
       text,

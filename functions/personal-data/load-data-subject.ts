@@ -15,7 +15,7 @@ import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
-import { findStoredObstacle, type Obstacle, type DataSubject } from "./data-subject.rules.ts";
+import { findStoredObstacle, type Obstacle, type DataSubject, type SentObjections, withObjections } from "./data-subject.rules.ts";
 import type { Match } from "./request-forms.rules.ts";
 
 type DataSubjectDeps = Pick<Deps, "apiKeys" | "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
@@ -29,7 +29,8 @@ const noRecords = {
   apiKeys: [],
   corrections: [],
   objections: [],
-  namedObjections: [],
+  unnamedObjections: [],
+  otherObjectors: [],
   nominations: [],
   awards: [],
   awardEntries: [],
@@ -104,9 +105,11 @@ export async function loadDataSubject(
 
   const sent = await loadSentObjections(deps, email, viewer);
   const objector = "email" in key ? key.objector : undefined;
-  if (person && objector === undefined) return { ...(await loadAccount(deps, person)), email, ...sent };
+  if (person && objector === undefined) return withObjections({ ...(await loadAccount(deps, person)), email }, sent);
 
-  return { ...noRecords, key, name: objector ?? sent.namedObjections[0]?.name ?? "", email, ...sent };
+  // The key keeps the name, or a second press would erase the mailbox's next objector.
+  const name = objector ?? sent.named[0]?.name ?? "";
+  return withObjections({ ...noRecords, key: { email, objector: name }, name, email }, sent);
 }
 
 async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataSubject> {
@@ -137,15 +140,16 @@ async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataS
   };
 }
 
-async function loadSentObjections(deps: DataSubjectDeps, email: string, viewer: Viewer | undefined) {
+async function loadSentObjections(deps: DataSubjectDeps, email: string, viewer: Viewer | undefined): Promise<SentObjections> {
   const sent = await deps.personalData.listObjections(email);
   const judge = viewer && (await loadJudge(deps, viewer));
   const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
   const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
   const unnamedIds = objected.filter(hidesObjectors).map(({ id }) => id);
 
-  const objections = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
-  return { objections, namedObjections: objections.filter(({ nominationId }) => !unnamedIds.includes(nominationId)) };
+  const visible = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
+  const unnamed = visible.filter(({ nominationId }) => unnamedIds.includes(nominationId));
+  return { named: visible.filter((objection) => !unnamed.includes(objection)), unnamed };
 }
 
 async function loadNominee(

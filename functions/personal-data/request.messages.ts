@@ -26,6 +26,8 @@ export const requestMessages = defineMessages({
     eraseTitle: "Xóa dữ liệu liên hệ",
     consequence:
       "Địa chỉ thư và số điện thoại sẽ bị xóa, cùng tên ghi trên các ý kiến đã gửi. Phiên đăng nhập, đường dẫn, khóa truy cập và khóa API của người này hết hiệu lực. Việc này không hoàn tác được.",
+    othersStay: (names: string) =>
+      `Ý kiến gửi từ cùng địa chỉ này dưới tên khác được giữ nguyên: ${names}. Nếu đó cũng là người này, hãy tìm theo địa chỉ thư và xóa riêng từng tên.`,
     consent: "Người này đã yêu cầu xóa, và tôi đã đọc những gì còn lại",
     consentError: "Đánh dấu ô này để xóa",
     erase: "Xóa địa chỉ thư và số điện thoại",
@@ -65,7 +67,9 @@ export const requestMessages = defineMessages({
     downloadJson: "Download as JSON",
     eraseTitle: "Erase contact data",
     consequence:
-      "The email address and phone number will be erased, as will the name on any objection. This person’s sessions, links, passkeys and API keys stop working. This cannot be undone.",
+      "The email address and phone number will be erased, as will the name on this person’s objections. This person’s sessions, links, passkeys and API keys stop working. This cannot be undone.",
+    othersStay: (names) =>
+      `Objections from the same address in other names stay as they are: ${names}. If those are this person too, search by the address and erase each name.`,
     consent: "This person has asked for erasure, and I have read what remains",
     consentError: "Tick this box to erase",
     erase: "Erase the address and phone number",

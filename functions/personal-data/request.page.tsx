@@ -90,6 +90,7 @@ export function DataSubjectPage({ subject, obstacle, form }: DataSubjectProps) {
           values={{ ...subject.key, step: "erase" }}
         >
           <p>{messages.consequence}</p>
+          {subject.otherObjectors.length > 0 && <p>{messages.othersStay(subject.otherObjectors.join(", "))}</p>}
           <FormFields form={form} />
         </ConfirmStep>
       ) : (

@@ -12,6 +12,8 @@ export type Erasure = {
   /** Where the person has held a seat. These may have their phone number. */
   readonly unitIds: readonly string[];
   readonly passkeys?: readonly Passkey[];
+  /** Any other objection from the address is somebody else's, and stays with its answer. */
+  readonly objections?: readonly Objection[];
   readonly actor: Actor;
   readonly precondition: Precondition;
 };

@@ -229,6 +229,22 @@ describe("erasure", () => {
     expect((await deps.registry.findPersonByEmail(email))?.name).toBe("Người Mới");
   });
 
+  it("leaves another person's objection from the same mailbox, which can still be found and erased", async () => {
+    await storeObjection({ answeredAt: at });
+    await storeObjection({ number: 2, name: "Y Bình", text: "Chưa nộp thuế." });
+    const page = parsePage(await post({ email: objector, step: "show" }));
+    expect(page.text).toContain("dưới tên khác được giữ nguyên: Y Bình");
+    await storeObjection({ number: 2, name: "Y Bình", answeredAt: at });
+
+    const key = { email: objector, objector: page.hidden("objector") };
+    expect([(await erase(key)).status, (await erase(key)).status]).toEqual([303, 303]);
+    expect(await readTable()).not.toContain("Lê Dân");
+    expect(parsePage(await post({ who: objector })).text).toContain("Y Bình");
+
+    await erase({ email: objector, objector: "Y Bình" });
+    expect(await readTable()).not.toMatch(/dan@thon1|Y Bình/u);
+  });
+
   it("leaves no former address on her page", async () => {
     const facts = { person: "hoa", fromName: "Y Hoa", fromEmail: "cu@poko.example", toName: "Y Hoa" };
     const event = { kind: "corrected", at, actor: { kind: "system" }, facts } as const;

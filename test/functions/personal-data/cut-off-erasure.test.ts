@@ -93,6 +93,18 @@ it("erases an objector's objections and their unsent answers with its first writ
   expect(await table.get(MailRecord, keys.mail(answers[0]!.id))).toMatchObject({ state: "dropped" });
 });
 
+it("leaves the unsent answer to another objector of the mailbox", async () => {
+  const [email, at] = ["dan@thon1.example", deps.clock.now()];
+  const objection = { nominationId: anId("n", 1), email, text: "Còn nợ lương.", nominee: "HTX Pô Kô", at };
+  const objections = ["Lê Dân", "Y Bình"].map((name, index) => ({ ...objection, name, number: index + 1, answeredAt: at }));
+  const answers = objections.map((one) => aMail(objectionAnswerMailId(one), { personId: "objector", name: one.name, email }));
+  await table.write([...objections.map((one) => buildObjectionWrite(one)), ...buildOutboxWrites(answers, at)]);
+
+  await erase(deps, { email, objector: "Lê Dân" });
+  const records = await Promise.all(answers.map(({ id }) => table.get(MailRecord, keys.mail(id))));
+  expect(records).toMatchObject([{ state: "dropped" }, { state: "pending" }]);
+});
+
 it("keeps the person until last if the copies exceed a transaction, so that another press finishes", async () => {
   for (let count = 0; count < 110; count += 1) await deps.webSessions.start(person);
   await expect(erase(dyingAfterWrites(1))).rejects.toThrow("died");

@@ -31,6 +31,7 @@ export async function buildCopyWrites(
   table: WorkTable,
   email: string,
   person: Person | undefined,
+  keptMailIds: readonly string[],
 ): Promise<TableWrite[]> {
   const events = person ? await loadSeatEvents(table) : [];
   const formerAddresses = events.flatMap(({ kind, facts }) =>
@@ -50,7 +51,7 @@ export async function buildCopyWrites(
   const rows = [
     ...current.filter((row) => !isOthers(row)),
     ...former.flat().filter(({ personId }) => personId === person?.id),
-  ].filter((row) => !isObjectionRow(row));
+  ].filter((row) => !isObjectionRow(row) && !keptMailIds.some((id) => keys.mail(id).PK === row.PK));
 
   return [
     ...new Map(rows.map((row) => [row.PK, buildBlankWrite(row)])).values(),

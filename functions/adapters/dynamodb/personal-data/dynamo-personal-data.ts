@@ -53,10 +53,14 @@ async function listObjections(table: WorkTable, email: string): Promise<Objectio
 
 /** The records by which the person is found come last, so that they are in the deciding transaction. */
 async function buildErasureWrites(table: WorkTable, erasure: Erasure, at: Instant): Promise<TableWrite[]> {
-  const { email, person } = erasure;
+  const { email, person, objections = [] } = erasure;
+  const sent = (await listObjections(table, email)).filter((objection) => hasAddress(objection, email));
+  const own = sent.filter((one) => objections.some((named) => isSameObjection(one, named)));
+  const keptMailIds = sent.filter((one) => !own.includes(one)).map(objectionAnswerMailId);
+
   const [copyWrites, objectionWrites, accountWrites] = await Promise.all([
-    buildCopyWrites(table, email, person),
-    buildObjectionWrites(table, email),
+    buildCopyWrites(table, email, person, keptMailIds),
+    buildObjectionWrites(table, own),
     buildAccountWrites(table, erasure, at),
   ]);
   if (objectionWrites.length === 0 && accountWrites.length === 0) throw new AlreadyErased();
@@ -71,8 +75,10 @@ function serialiseKey(write: TableWrite): string {
   return JSON.stringify([PK, SK]);
 }
 
-async function buildObjectionWrites(table: WorkTable, email: string): Promise<TableWrite[]> {
-  const objections = (await listObjections(table, email)).filter((objection) => hasAddress(objection, email));
+const isSameObjection = (one: Objection, other: Objection): boolean =>
+  one.nominationId === other.nominationId && one.number === other.number;
+
+async function buildObjectionWrites(table: WorkTable, objections: readonly Objection[]): Promise<TableWrite[]> {
   const answers = await table.getMany(MailRecord, objections.map(objectionAnswerMailId).map(keys.mail));
   return [
     ...answers.map((answer) => buildBlankMailWrite({ ...answer, name: erasedName })),
