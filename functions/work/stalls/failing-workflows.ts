@@ -41,18 +41,25 @@ export const awaitsAnyWorkflow = (nomination: Nomination, { sessions, decisions 
   sessions.some((session) => awaitsSession(nomination, session)) ||
   decisions.some((decision) => awaitsDecision(nomination, decision));
 
-/** Restarts each vote and decision that one of these nominations awaits, unless its execution runs. */
-export async function restartAwaitedWorkflows(deps: WorkflowDeps, nominations: readonly Nomination[]): Promise<void> {
+/** Loads the votes and decisions that one of these nominations awaits. */
+export async function loadAwaitedWorkflows(deps: WorkflowDeps, nominations: readonly Nomination[]): Promise<SharedWorkflows> {
   const [sessions, decisions] = await Promise.all([deps.sessions.listUnfinished(), deps.decisions.listUnfinished()]);
+  return {
+    sessions: sessions.filter((session) => nominations.some((one) => awaitsSession(one, session))),
+    decisions: decisions.filter((decision) => nominations.some((one) => awaitsDecision(one, decision))),
+  };
+}
 
+/** Restarts each of these votes and decisions, unless its execution runs. */
+export async function restartWorkflows(deps: WorkflowDeps, { sessions, decisions }: SharedWorkflows): Promise<void> {
   // The lists may lag, so each record is read again.
-  for (const { id } of sessions.filter((listed) => nominations.some((one) => awaitsSession(one, listed)))) {
+  for (const { id } of sessions) {
     const session = await deps.sessions.find(id);
     if (!session || session.done) continue;
     const status = await deps.executions.getStatus("session", session);
     if (status === "absent" || status === "ended") await restartSessionWorkflow(deps, session, status);
   }
-  for (const { id } of decisions.filter((listed) => nominations.some((one) => awaitsDecision(one, listed)))) {
+  for (const { id } of decisions) {
     const decision = await deps.decisions.find(id);
     if (!decision || decision.state === "published" || decision.state === "cancelled") continue;
     const status = await deps.executions.getStatus("decision", decision);

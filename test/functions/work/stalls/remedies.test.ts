@@ -94,8 +94,24 @@ describe("a workflow that fails at every run", () => {
     await expectStallAndRestart(session.id);
   });
 
+  it("is no longer shown on the decision's other dossiers, unless their own workflow fails too", async () => {
+    const decisionId = anId("d", 1);
+    for (const number of [1, 2, 3]) await deps.nominate(number, { route: [{ name: "decision", secondsToAnswer: 86_400 }] });
+    await draftDecisionForGroup(deps, { id: decisionId, seasonId: "dot-xuat", award: "MERIT_CHAIR", actor });
+    deps.engine.states.set(decisionId, "ended");
+    for (let run = 1; run <= 3; run += 1) {
+      deps.engine.states.set(anId("n", 3), "ended");
+      await sweepDeadlines(deps);
+    }
+    expect(await listAdrift()).toHaveLength(3);
+
+    await pressFirstButton("desk");
+    expect(await listAdrift()).toMatchObject([{ nominationId: anId("n", 3) }]);
+  });
+
+  const listAdrift = async () => (await deps.stalls.listAll()).filter(({ kind }) => kind === "adrift");
+
   async function expectStallAndRestart(recordId: string) {
-    const listAdrift = async () => (await deps.stalls.listAll()).filter(({ kind }) => kind === "adrift");
     deps.engine.states.set(recordId, "ended");
     for (let run = 1; run <= 2; run += 1) await sweepDeadlines(deps);
     expect(await listAdrift()).toEqual([]);
