@@ -12,8 +12,9 @@ export async function showDeadLink(
   deps: Pick<Deps, "clock" | "registry">,
   pageContext: PageContext,
   reason: DeadLinkReason,
+  refusal?: string,
 ): Promise<Reply> {
-  return deadLinkReply(pageContext, reason, await loadDeskContact(deps));
+  return deadLinkReply(pageContext, reason, await loadDeskContact(deps), refusal);
 }
 
 /** Without a contact, the page names the desk's department. It repeats neither the link nor its token. */
@@ -21,11 +22,12 @@ export const deadLinkReply = (
   { language, helpLine, ownAlliance, postedForm, linkDraft }: PageContext,
   why: DeadLinkReason,
   contact?: Contact,
+  refusal?: string,
 ): Promise<Reply> =>
   htmlReply(
     { ...minimalPageContext(language, { helpLine, ownAlliance }), linkDraft },
     LinkProblemPage,
-    { why, contact, postedForm },
+    { why, contact, postedForm, refusal },
     410,
   );
 

@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadDeskContact, showDeadLink } from "#functions/auth/dead-link.ts";
+import type { DeadLinkReason } from "#functions/auth/resolve-link.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -15,6 +16,7 @@ import { resolveBallotLink, type ResolvedBallotLink } from "./ballot-link.ts";
 import { BallotReviewPage } from "./ballot-review.page.tsx";
 import { BallotStatePage, namesContact } from "./ballot-state.page.tsx";
 import { buildBallotCastMail } from "./ballot.mails.ts";
+import { ballotMessages } from "./ballot.messages.ts";
 import { BallotPage } from "./ballot.page.tsx";
 import type { BallotPaper } from "./ballot.rules.ts";
 import { loadBallotPaper, loadFirstAchievements } from "./groups/load-ballot-paper.ts";
@@ -107,13 +109,16 @@ async function castAnswers(
   });
 
   if (outcome === "cast") return redirectToReceipt(request, seed);
-  if (outcome === "mandate-ended") return showDeadLink(deps, pageContext, "mandate-ended");
-  if (outcome === "seat-passed") return showDeadLink(deps, pageContext, "role-passed");
+  if (outcome === "mandate-ended") return refuseBallot(deps, pageContext, "mandate-ended");
+  if (outcome === "seat-passed") return refuseBallot(deps, pageContext, "role-passed");
 
   // The link knows more than the box: who has voted meanwhile, or that the vote was cancelled.
   const link = await resolveBallotLink(deps, request);
   return serveUnusableLink(deps, request, link.outcome === "open" ? { ...link, outcome } : link);
 }
+
+const refuseBallot = (deps: BallotDeps, pageContext: PageContext, why: DeadLinkReason): Promise<Reply> =>
+  showDeadLink(deps, pageContext, why, ballotMessages[pageContext.language].refused.ballot);
 
 type FormProps = Partial<Pick<Parameters<typeof BallotPage>[0], "form" | "notOffered">>;
 
@@ -152,7 +157,9 @@ async function serveUnusableLink(deps: BallotDeps, request: LinkRequest, link: U
 
   const receipt = await findNewReceipt(deps, request, link);
   if (!receipt) {
-    return link.outcome === "dead" ? showDeadLink(deps, pageContext, link.why) : serveBallotState(deps, request, link);
+    if (link.outcome !== "dead") return serveBallotState(deps, request, link);
+    const isCasting = isPost && request.form.get("step") === "cast";
+    return isCasting ? refuseBallot(deps, pageContext, link.why) : showDeadLink(deps, pageContext, link.why);
   }
   if (isPost) return redirectToReceipt(request, receipt.seed);
 

@@ -86,6 +86,13 @@ describe("after closing", () => {
     expect(parsePage(await deps.ballotRoute(aBallotRequest(token))).alerts).toEqual([]);
   });
 
+  it("a ballot is told so too if a second round's invitation has ended its link", async () => {
+    const press = await review();
+    close();
+    await deps.links.revoke(sessionId, "resent", { personId: member });
+    expect(parsePage(await press()).headings[0]).toBe("Lá phiếu vừa gửi không được tính");
+  });
+
   it("a second ballot does not disown the one that counted", async () => {
     await deps.cast(member, agreeTo(1));
     close();
