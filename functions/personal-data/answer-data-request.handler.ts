@@ -68,7 +68,8 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
         const { data: email } = Email.safeParse(who.toLowerCase());
         if (email === undefined) return { errors: { who: errors.email } };
         const subject = await loadDataSubject(deps, { email }, request.viewer);
-        if (!subject.person && listErasableObjections(subject).length === 0) return { errors: { who: errors.unknownEmail } };
+        if (!subject.person && listErasableObjections(subject).length === 0)
+          return { errors: { who: errors.unknownEmail } };
         const matches = listMailboxUsers(subject, email);
         if (matches.length > 1) return htmlReply(pageContext, SearchPage, { form, matches });
         return showDataSubject(deps, request, subject);

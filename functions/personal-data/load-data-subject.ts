@@ -15,7 +15,13 @@ import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
-import { findStoredObstacle, type Obstacle, type DataSubject, type SentObjections, withObjections } from "./data-subject.rules.ts";
+import {
+  findStoredObstacle,
+  type Obstacle,
+  type DataSubject,
+  type SentObjections,
+  withObjections,
+} from "./data-subject.rules.ts";
 import type { Match } from "./request-forms.rules.ts";
 
 type DataSubjectDeps = Pick<Deps, "apiKeys" | "earlierAwards" | "passkeys" | "personalData" | "seatChanges"> & WorkDeps;
@@ -140,7 +146,11 @@ async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataS
   };
 }
 
-async function loadSentObjections(deps: DataSubjectDeps, email: string, viewer: Viewer | undefined): Promise<SentObjections> {
+async function loadSentObjections(
+  deps: DataSubjectDeps,
+  email: string,
+  viewer: Viewer | undefined,
+): Promise<SentObjections> {
   const sent = await deps.personalData.listObjections(email);
   const judge = viewer && (await loadJudge(deps, viewer));
   const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));

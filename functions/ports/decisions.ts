@@ -35,6 +35,8 @@ export type DecisionStore = {
   readonly assignNumber: (decision: Decision, date: LocalDate, bounds?: NumberBounds) => Promise<Decision>;
   /** Lists the registry's award rows of a year, for comparison with the decisions. */
   readonly listAwardRows: (year: number) => Promise<PastAward[]>;
+  /** Lists those of one award. */
+  readonly listRowsOfAward: (year: number, award: string) => Promise<PastAward[]>;
   /** Returns the decision id for each of these numbers of a year; undefined marks a gap. */
   readonly listIdsByNumber: (year: number, numbers: readonly DecisionNumber[]) => Promise<readonly (Id | undefined)[]>;
   /** Whether the desk has ever entered this number, even for a decision that has since given it up. */

@@ -227,6 +227,12 @@ export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
         index: "byPlace",
         partition: indexPartitions.placeOfAwards(year),
       }),
+    listRowsOfAward: (year, award) =>
+      table.queryTracked(PastAward, {
+        index: "byPlace",
+        partition: indexPartitions.placeOfAwards(year),
+        prefix: `${award}#`,
+      }),
     listSummaries: (seasonId) =>
       table.queryTracked(DecisionReference, {
         ...seasonQuery(seasonId),

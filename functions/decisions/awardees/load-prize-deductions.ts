@@ -1,34 +1,34 @@
-import { loadAwardHistories } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
+import type { Id } from "#schemas/primitives.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
+import { lineageNames, organisationLineage, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { grantsAwards, statesPrize } from "./awardees.rules.ts";
 import {
   findPrizeDeduction,
   isTitleOfOneYear,
   listRivalDecisionIds,
+  listRivalTitles,
   type PrizeDeductions,
 } from "./prize-deductions.rules.ts";
 
+type DeductionDeps = Pick<Deps, "decisions" | "registry">;
+
+/** A unit's history takes one request. For more units, the year's holders of each title are cheaper to read. */
+const maxUnitHistories = 5;
+
 /** Loads what earlier lists pay to these awardees of a decision for their other titles of its year. */
 export async function loadPrizeDeductions(
-  deps: Pick<Deps, "decisions" | "registry">,
+  deps: DeductionDeps,
   decision: Decision,
   awardees: readonly Awardee[] = decision.awardees,
 ): Promise<PrizeDeductions> {
   if (!isTitleOfOneYear(decision.award) || !statesPrize(decision)) return new Map();
 
-  const names = new Map(currentAwardeeLines(decision, []).map(({ nominationId, line }) => [nominationId, line.name]));
-  const histories = await loadAwardHistories(
-    deps,
-    awardees.map(({ nominationId, nominee }) => ({
-      ...nominee,
-      nominationId,
-      name: names.get(nominationId) ?? nominee.name,
-    })),
-  );
-
+  const histories = await loadHistories(deps, decision, awardees);
   const rivalIdsOf = ({ nominationId }: Awardee) => listRivalDecisionIds(decision, histories.get(nominationId) ?? []);
   const found = await mapInBatches([...new Set(awardees.flatMap(rivalIdsOf))], (id) => deps.decisions.find(id));
   const rivals = found.flatMap((rival) => (rival && grantsAwards(rival) ? rival : []));
@@ -38,6 +38,30 @@ export async function loadPrizeDeductions(
       const ownRivals = rivals.filter(({ id }) => rivalIdsOf(awardee).includes(id));
       const deduction = findPrizeDeduction(decision, awardee, ownRivals);
       return deduction ? [[awardee.nominationId, deduction] as const] : [];
+    }),
+  );
+}
+
+/** Loads each awardee's awards by nomination id. They include at least her titles of the decision's year. */
+async function loadHistories(
+  deps: DeductionDeps,
+  decision: Decision,
+  awardees: readonly Awardee[],
+): Promise<ReadonlyMap<Id, readonly PastAward[]>> {
+  const units = await loadLineages(deps, [...new Set(awardees.map(({ nominee }) => nominee.organisationId))]);
+  const rows =
+    units.size <= maxUnitHistories
+      ? await mapInBatches([...units.keys()], (id) => deps.registry.listPastAwards(id))
+      : await mapInBatches(listRivalTitles(awardees), (title) => deps.decisions.listRowsOfAward(decision.year, title));
+  const rowsByUnit = Map.groupBy(rows.flat(), ({ organisationId }) => organisationId);
+
+  const names = new Map(currentAwardeeLines(decision, []).map(({ nominationId, line }) => [nominationId, line.name]));
+  return new Map(
+    awardees.map(({ nominationId, nominee }) => {
+      const lineage = organisationLineage(nominee.organisationId, units);
+      const awards = lineage.flatMap(({ id }) => rowsByUnit.get(id) ?? []);
+      const name = names.get(nominationId) ?? nominee.name;
+      return [nominationId, selectNomineeHistory({ ...nominee, name }, awards, lineageNames(lineage))];
     }),
   );
 }

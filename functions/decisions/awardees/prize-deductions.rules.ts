@@ -1,4 +1,4 @@
-import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, getAward, isAwardCode, nationalAwardCodes } from "#schemas/catalogue/awards.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
@@ -22,6 +22,12 @@ export function isTitleOfOneYear(award: string): boolean {
   const { conferred, follows } = getAward(award);
   return conferred === "title" && follows === undefined;
 }
+
+/** Lists the titles of one year that a decision can give to one of these awardees. */
+export const listRivalTitles = (awardees: readonly Awardee[]): AwardCode[] =>
+  nationalAwardCodes.filter(
+    (code) => isTitleOfOneYear(code) && awardees.some(({ nominee }) => getAward(code).for.includes(nominee.kind)),
+  );
 
 /** Lists the other decisions that give a nominee with this history a title for the same year, which she still holds. */
 export const listRivalDecisionIds = ({ id, year }: Decision, history: readonly PastAward[]): Id[] =>

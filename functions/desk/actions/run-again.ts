@@ -3,7 +3,13 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { awaitsAnyWorkflow, loadAwaitedWorkflows, maxHealthyRuns, restartWorkflows, type SharedWorkflows } from "#functions/work/stalls/failing-workflows.ts";
+import {
+  awaitsAnyWorkflow,
+  loadAwaitedWorkflows,
+  maxHealthyRuns,
+  restartWorkflows,
+  type SharedWorkflows,
+} from "#functions/work/stalls/failing-workflows.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { SelectedNomination } from "./bulk-action.rules.ts";
 
@@ -22,7 +28,11 @@ export async function runAgain(deps: RunDeps, selected: readonly SelectedNominat
     (item) => tryRestart(() => restartOwnWorkflow(deps, item), item.nomination.id),
     concurrentRestarts,
   );
-  await clearSharedStalls(deps, shared, nominations.map(({ id }) => id));
+  await clearSharedStalls(
+    deps,
+    shared,
+    nominations.map(({ id }) => id),
+  );
   return results.filter(Boolean).length;
 }
 

@@ -42,7 +42,10 @@ export const awaitsAnyWorkflow = (nomination: Nomination, { sessions, decisions 
   decisions.some((decision) => awaitsDecision(nomination, decision));
 
 /** Loads the votes and decisions that one of these nominations awaits. */
-export async function loadAwaitedWorkflows(deps: WorkflowDeps, nominations: readonly Nomination[]): Promise<SharedWorkflows> {
+export async function loadAwaitedWorkflows(
+  deps: WorkflowDeps,
+  nominations: readonly Nomination[],
+): Promise<SharedWorkflows> {
   const [sessions, decisions] = await Promise.all([deps.sessions.listUnfinished(), deps.decisions.listUnfinished()]);
   return {
     sessions: sessions.filter((session) => nominations.some((one) => awaitsSession(one, session))),

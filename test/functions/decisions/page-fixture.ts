@@ -7,11 +7,12 @@ import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts
 import { verifyDecision } from "#functions/decisions/verify/verify-decision.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { aPageRequest, linkRequestBuilder } from "#test/support/a-request.ts";
+import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { anApproval, decisionFixture } from "./decision-fixture.ts";
 
 /** Brings decisions to their signing page and to their public check. */
-export async function decisionPageFixture() {
-  const deps = await decisionFixture();
+export async function decisionPageFixture(through?: DatabaseInterceptor) {
+  const deps = await decisionFixture(through);
   const openSignLink = async (fields?: Record<string, string>) => {
     const { body } = await signDecision(deps, linkRequestBuilder("sign")(deps.signToken(), fields));
     return parse(String(body));

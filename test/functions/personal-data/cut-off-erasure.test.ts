@@ -96,8 +96,15 @@ it("erases an objector's objections and their unsent answers with its first writ
 it("leaves the unsent answer to another objector of the mailbox", async () => {
   const [email, at] = ["dan@thon1.example", deps.clock.now()];
   const objection = { nominationId: anId("n", 1), email, text: "Còn nợ lương.", nominee: "HTX Pô Kô", at };
-  const objections = ["Lê Dân", "Y Bình"].map((name, index) => ({ ...objection, name, number: index + 1, answeredAt: at }));
-  const answers = objections.map((one) => aMail(objectionAnswerMailId(one), { personId: "objector", name: one.name, email }));
+  const objections = ["Lê Dân", "Y Bình"].map((name, index) => ({
+    ...objection,
+    name,
+    number: index + 1,
+    answeredAt: at,
+  }));
+  const answers = objections.map((one) =>
+    aMail(objectionAnswerMailId(one), { personId: "objector", name: one.name, email }),
+  );
   await table.write([...objections.map((one) => buildObjectionWrite(one)), ...buildOutboxWrites(answers, at)]);
 
   await erase(deps, { email, objector: "Lê Dân" });

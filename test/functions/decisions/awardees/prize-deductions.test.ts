@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { downloadAwardees } from "#functions/decisions/awardees/download-awardees.handler.ts";
+import { loadPrizeDeductions } from "#functions/decisions/awardees/load-prize-deductions.ts";
 import { legalTermsOn } from "#functions/decisions/document/legal-terms.rules.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
@@ -11,12 +12,14 @@ import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { inProcessReadMeter } from "#test/support/read-meter.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { decisionPageFixture } from "../page-fixture.ts";
 
+const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof decisionPageFixture>>;
 beforeEach(async () => {
-  deps = await decisionPageFixture();
+  deps = await decisionPageFixture(meter.through);
   deps.setNow("2026-11-10T03:00:00.000Z");
 });
 afterEach(() => deps.close());
@@ -95,4 +98,22 @@ it("pays the whole prize once the earlier title is revoked", async () => {
 
   expect(await readAmounts(first, second)).toEqual([undefined, 760_000]);
   expect(parsePage(await showDecision(deps, request(second))).text).toContain("Tổng tiền thưởng 760.000 đồng");
+});
+
+it("deducts in a long list without a request for each unit", async () => {
+  const nominees = sampleRegistry.organisations.slice(0, 10).map(({ id }) => ({ ...hien, organisationId: id }));
+  await grant("WORKER_ADV", nominees[1]);
+  await deps.publish(await deps.draftAmendment(await grant("WORKER_ADV", nominees[2]), "revoke"));
+  await grant("WORKER_ADV", nominees[3], { year: 2021 });
+
+  const award = "FIGHTER_BASE";
+  const nominations = [];
+  for (const nominee of nominees) nominations.push(await deps.nominate({ award, nominee }));
+  const legalTerms = legalTermsOn(award, "2026-11-10");
+  const decision = { ...(await deps.draft(nominations)), award, legalTerms } as const;
+
+  const { requests } = await meter.measure(async () => {
+    expect([...(await loadPrizeDeductions(deps, decision))]).toMatchObject([[nominations[1]!.id, { dong: 760_000 }]]);
+  });
+  expect(requests).toBeLessThan(nominees.length);
 });

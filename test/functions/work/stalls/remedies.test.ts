@@ -96,7 +96,8 @@ describe("a workflow that fails at every run", () => {
 
   it("is no longer shown on the decision's other dossiers, unless their own workflow fails too", async () => {
     const decisionId = anId("d", 1);
-    for (const number of [1, 2, 3]) await deps.nominate(number, { route: [{ name: "decision", secondsToAnswer: 86_400 }] });
+    for (const number of [1, 2, 3])
+      await deps.nominate(number, { route: [{ name: "decision", secondsToAnswer: 86_400 }] });
     await draftDecisionForGroup(deps, { id: decisionId, seasonId: "dot-xuat", award: "MERIT_CHAIR", actor });
     deps.engine.states.set(decisionId, "ended");
     for (let run = 1; run <= 3; run += 1) {
