@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { Id, PositiveInt } from "../primitives.ts";
+import { Id, NonNegativeInt } from "../primitives.ts";
 
 /** An S3 upload notification: the object version and its malware scan result. */
 export const ReceivedFile = z.object({
@@ -19,7 +19,7 @@ export const DroppedUpload = z.object({ id: Id, reason: z.enum(["removed", "late
 export type DroppedUpload = z.infer<typeof DroppedUpload>;
 
 /** How many checks of an upload have begun and not ended, because their process died or is still at work. */
-export const CutOffTries = z.object({ count: PositiveInt });
+export const CutOffTries = z.object({ count: NonNegativeInt });
 
 /** The result of processing an upload. `ignored` means that it belongs to no editable dossier. */
 export const FileCheckResult = z.object({ outcome: z.enum(["accepted", "refused", "ignored"]) });

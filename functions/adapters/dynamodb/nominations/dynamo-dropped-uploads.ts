@@ -17,7 +17,7 @@ export function dynamoDroppedUploads(table: WorkTable, clock: Clock): Omit<Uploa
     saveDropped: (upload) => table.write([{ put: { ...keyOf(upload.id), ...upload, ttl: getExpiry() } }]),
 
     countCutOffTries: async (id) => (await table.get(CutOffTries, triesKeyOf(id)))?.count ?? 0,
-    saveCutOffTries: (id, count) =>
-      table.write([count === 0 ? { remove: triesKeyOf(id) } : { put: { ...triesKeyOf(id), count, ttl: getExpiry() } }]),
+    // A count of zero is left to expire, because the function that opens strangers' files may delete nothing.
+    saveCutOffTries: (id, count) => table.write([{ put: { ...triesKeyOf(id), count, ttl: getExpiry() } }]),
   };
 }

@@ -81,6 +81,12 @@ describe("an update after the signature", () => {
   });
 });
 
+it("an update is an edit if an object's header names another generation than its entry", () => {
+  const pdf = update({ 8: fonts() });
+  pdf.write("8 1 obj", pdf.lastIndexOf("8 0 obj"));
+  expect(isChanged(pdf)).toBe(true);
+});
+
 describe("an update that packs an object into an object stream", () => {
   const [genuine, forged] = [makeObjectStream({ 8: fonts() }), makeObjectStream({ 8: fonts("9 9") })];
 
