@@ -19,7 +19,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { confirmOthersOfAnswer } from "./confirm-together.ts";
-import { isNewNumberTaken, prepareCorrection, renumberDossiers } from "./correction/confirm-correction.ts";
+import { isNewNumberTaken, prepareCorrection, spreadCorrectedNumber } from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
   type EntryAction,
@@ -214,7 +214,7 @@ async function recordMove(
   });
 
   await markVoidedGrant(deps, next);
-  await renumberDossiers(deps, next);
+  await spreadCorrectedNumber(deps, next);
   await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
   if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
 }

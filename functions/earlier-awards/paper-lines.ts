@@ -1,6 +1,6 @@
 import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -42,7 +42,7 @@ export async function findNextInLine(
 type CorrectedLine = { readonly submissionId: Id; readonly line: number };
 type OtherLine = { readonly line: number; readonly entry: EarlierAward };
 
-/** Loads the entries of a submission's other granted lines that cite a paper today, in their order. */
+/** Loads the entries of a submission's other lines whose award stands and that cite a paper today, in their order. */
 export const loadLinesCiting = (
   deps: Pick<Deps, "earlierAwards" | "submissions">,
   corrected: CorrectedLine,
@@ -77,7 +77,7 @@ async function loadOtherLines(
   const found = new Map((await earlierAwards.findMany(grants)).map((one) => [one.id, one]));
   return grants.flatMap((grant) => {
     const entry = found.get(grant.id);
-    return entry ? { line: grant.line, entry } : [];
+    return entry && !isVoided(entry) ? { line: grant.line, entry } : [];
   });
 }
 
@@ -107,8 +107,7 @@ export async function loadPaperLines(
   if (!findAllianceManagerSeat(viewer, allianceId)) return [];
   if (entry.corrects) {
     const lines = isVoided(entry) ? [] : (await loadUncorrectedLines(deps, entry)).map((line) => line.entry);
-    // A voided line will be left out, and is only mentioned afterwards.
-    return describeLines(deps, viewer, isOpenEntry(entry) ? lines.filter((line) => !isVoided(line)) : lines);
+    return describeLines(deps, viewer, lines);
   }
   const isConcerned = entry.state === "waiting" || entry.answered?.by.id === viewer.person.id;
   return describeLines(deps, viewer, isConcerned ? await loadWaitingTogether(deps, entry) : []);

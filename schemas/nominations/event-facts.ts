@@ -56,6 +56,7 @@ export type EventFacts = {
   granted: GrantorAnswer;
   "not-granted": GrantorAnswer;
   "answer-corrected": GrantorAnswer & { formerName?: string; reason: string };
+  "answer-renumbered": { answerCitation: string };
   "stage-escalated": OpenStage;
   returned: { stage: string; reason: string } | Count;
   rejected: { stage: string; reason: string; proposal?: string };

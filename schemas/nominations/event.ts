@@ -51,6 +51,8 @@ export const EventKind = z.enum([
   /** Two people corrected the recorded name or award. */
   "answer-corrected",
   "submission-renumbered",
+  /** The paper that refused it, or whose grant was voided, got another number or date. */
+  "answer-renumbered",
   "stage-escalated",
   "returned",
   "rejected",

@@ -177,6 +177,11 @@ export const Nomination = z.object({
    */
   renumbered: NumberAndDate.extend({ revision: PositiveInt }).optional(),
   grantorAnswer: GrantorAnswer.optional(),
+  /**
+   * That answer's corrected number and date, while it grants nothing. No hash covers this copy, so `verify` recomputes
+   * it. Read it through `citeGrantorAnswer`.
+   */
+  renumberedAnswer: NumberAndDate.optional(),
   /** The earlier award that the answer created, once it is refused or withdrawn as a mistake. */
   voidedGrantId: Id.optional(),
   clusterVotes: ClusterVotes.optional(),

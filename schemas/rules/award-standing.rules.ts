@@ -42,6 +42,7 @@ export type StandingFields = Pick<
   | "ending"
   | "grantorAnswer"
   | "nominee"
+  | "renumberedAnswer"
   | "state"
   | "voidedGrantId"
 >;
@@ -64,9 +65,10 @@ export function awardStanding(dossier: StandingFields): AwardStanding<DossierAwa
 export function citeGrantorAnswer({
   grantorAnswer,
   correction,
-}: Pick<Nomination, "correction" | "grantorAnswer">): SubmissionCitation | undefined {
+  renumberedAnswer,
+}: Pick<Nomination, "correction" | "grantorAnswer" | "renumberedAnswer">): SubmissionCitation | undefined {
   if (!grantorAnswer) return undefined;
-  const { number, date } = correction?.paper ?? grantorAnswer;
+  const { number, date } = renumberedAnswer ?? correction?.paper ?? grantorAnswer;
   return { number, date, issuer: grantorAnswer.issuer };
 }
 

@@ -29,6 +29,7 @@ const bookkeepingFields = [
   // Only repeat an amendment or a confirmed entry, with which `verify` compares them.
   "correction",
   "amendedLine",
+  "renumberedAnswer",
   // Only repeats an event, with which `verify` compares it.
   "renumbered",
   // Only repeat an event and the ending of another nomination.

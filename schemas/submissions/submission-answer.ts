@@ -14,7 +14,7 @@ import {
 } from "../primitives.ts";
 import { Account, Person } from "../registry/registry.ts";
 import type { ProvinceSubmission } from "./province-submission.ts";
-import { isSamePaper, type NumberAndDate } from "./submission-reference.ts";
+import { isSamePaper, NumberAndDate } from "./submission-reference.ts";
 
 const Outcome = z.object({
   /** The index in the submission's `entries`. */
@@ -45,6 +45,8 @@ export const SubmissionAnswer = z.object({
   state: z.enum(["recording", "recorded"]),
   /** Set if it is the confirmed correction of one line, and counts that line's corrections. */
   revision: PositiveInt.optional(),
+  /** Set if that correction was for a whole paper: the number and date that all its lines cited until then. */
+  formerPaper: NumberAndDate.optional(),
 });
 export type SubmissionAnswer = z.infer<typeof SubmissionAnswer>;
 
@@ -77,10 +79,31 @@ export const listCertifiedLines = (
 ): number[] =>
   [...entries.keys()].filter((index) => ["held", "awaited"].includes(lineAwardState(lines.get(index), voidedIds)));
 
-/** An answer's number and date as they stand: the corrected ones, once most of its granted lines cite them. */
-export function citeAnswer(answer: SubmissionAnswer, lines: ReadonlyMap<number, AnsweredLine>): NumberAndDate {
+/** Applies to an answer's number and date each later correction of its whole paper. */
+export function followPaperCorrections(answer: SubmissionAnswer, answers: readonly SubmissionAnswer[]): NumberAndDate {
+  const later = answers
+    .filter(({ recorded }) => recorded.at > answer.recorded.at)
+    .toSorted((a, b) => (a.recorded.at < b.recorded.at ? -1 : 1));
+
+  let cited = answer;
+  for (const correction of later)
+    if (correction.formerPaper && isSamePaper(correction.formerPaper, cited)) cited = correction;
+  return { number: cited.number, date: cited.date };
+}
+
+/**
+ * An answer's number and date as they stand: the corrected ones, once the whole paper was corrected or most of its
+ * granted lines cite them.
+ */
+export function citeAnswer(answer: SubmissionAnswer, answers: readonly SubmissionAnswer[]): NumberAndDate {
+  const followed = followPaperCorrections(answer, answers);
+  if (!isSamePaper(followed, answer)) return followed;
+
+  const lines = mapAnsweredLines(answers);
   const papers = answer.outcomes.flatMap(({ entry, granted }) => (granted ? (lines.get(entry)?.answer ?? []) : []));
-  return papers.find((paper) => papers.filter((one) => isSamePaper(one, paper)).length > papers.length / 2) ?? answer;
+  const { number, date } =
+    papers.find((paper) => papers.filter((one) => isSamePaper(one, paper)).length > papers.length / 2) ?? answer;
+  return { number, date };
 }
 
 /** Lists the earlier awards that an answer creates, each with its nomination if it has one. */

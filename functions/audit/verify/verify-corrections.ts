@@ -1,10 +1,13 @@
+import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import { grantedAs } from "#schemas/catalogue/awards.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findAmendedLine, findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
+import { type AnsweredLine, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { formatNominationLabel, type NominationRecord } from "../checks/check-nominations.rules.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
@@ -12,9 +15,9 @@ import { tryRead } from "./read-records.ts";
 
 type CorrectionDeps = Pick<Deps, "decisions" | "earlierAwards" | "submissions">;
 type Correction = Nomination["correction"];
-type Copies = Pick<Nomination, "amendedLine" | "correction">;
+type Copies = Pick<Nomination, "amendedLine" | "correction" | "renumberedAnswer">;
 
-/** Recomputes each dossier's `correction` and `amendedLine`, which no hash covers. */
+/** Recomputes each dossier's `correction`, `amendedLine` and `renumberedAnswer`, which no hash covers. */
 export async function verifyCorrections(
   deps: CorrectionDeps,
   records: readonly NominationRecord[],
@@ -28,6 +31,7 @@ export async function verifyCorrections(
     return listDifferences([
       { what, recorded: nomination.correction, found: expected.found.correction },
       { what: `${label}: amended line`, recorded: nomination.amendedLine, found: expected.found.amendedLine },
+      { what: `${label}: corrected number of the answer`, recorded: nomination.renumberedAnswer, found: expected.found.renumberedAnswer },
     ]);
   });
   return {
@@ -39,7 +43,7 @@ export async function verifyCorrections(
 async function loadExpectedCopies(deps: CorrectionDeps, record: NominationRecord): Promise<Copies> {
   const { nomination } = record;
   if (!nomination.provinceSubmission || !nomination.grantorAnswer) return loadAmendedCopies(deps, record);
-  return { correction: await loadAnswerCorrection(deps, nomination, nomination.provinceSubmission.id) };
+  return loadAnswerCopies(deps, nomination, nomination.provinceSubmission.id);
 }
 
 /** An amendment counts once it is in the dossier's history, which the same write changes. */
@@ -57,25 +61,33 @@ async function loadAmendedCopies(
   };
 }
 
-/** A line's first outcome is the grantor's answer, and each further one is a correction. */
-async function loadAnswerCorrection(
-  { earlierAwards, submissions }: CorrectionDeps,
-  { id, nominee, grantorAnswer }: Nomination,
-  submissionId: Id,
-): Promise<Correction> {
+async function loadAnswerCopies(deps: CorrectionDeps, nomination: Nomination, submissionId: Id): Promise<Copies> {
   const [submission, answers] = await Promise.all([
-    submissions.find(submissionId),
-    submissions.listAnswers(submissionId),
+    deps.submissions.find(submissionId),
+    deps.submissions.listAnswers(submissionId),
   ]);
-  const outcomes = answers
-    .flatMap((answer) => answer.outcomes)
-    .filter(({ entry }) => submission?.entries[entry]?.nominationId === id);
-  const granted = outcomes.slice(1).at(-1)?.granted;
-  if (!granted) return undefined;
+  const index = submission?.entries.findIndex(({ nominationId }) => nominationId === nomination.id) ?? -1;
+  const line = mapAnsweredLines(answers).get(index);
+  if (!submission || !line) return {};
+
+  return {
+    correction: await loadAnswerCorrection(deps, nomination, line),
+    renumberedAnswer: nomination.renumberedAnswer && citeUngrantedLine(submission, line, answers),
+  };
+}
+
+async function loadAnswerCorrection(
+  { earlierAwards }: CorrectionDeps,
+  { nominee, grantorAnswer }: Nomination,
+  { granted, answer }: AnsweredLine,
+): Promise<Correction> {
+  if (!granted || answer.revision === undefined) return undefined;
   const [entry] = await earlierAwards.findMany([
     { id: granted.earlierAwardId, organisationId: nominee.organisationId },
   ]);
-  return entry?.award === grantedAs(granted.award)
-    ? { name: entry.nominee, award: granted.award, ...paperIfDifferent(entry, grantorAnswer) }
-    : undefined;
+  if (entry?.award !== grantedAs(granted.award)) return undefined;
+
+  // A voided entry follows the later corrections of its paper.
+  const paper = paperIfDifferent(isVoided(entry) ? answer : entry, grantorAnswer);
+  return { name: entry.nominee, award: granted.award, ...paper };
 }

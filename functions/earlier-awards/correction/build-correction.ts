@@ -1,3 +1,4 @@
+import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
@@ -32,15 +33,17 @@ export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index:
   ]);
   if (!unit) throw new NotFound(`Line ${index} of submission ${submissionId} names no unit of the registry`);
 
+  const old = entries.find(({ id }) => id === line.granted?.earlierAwardId);
+  const paper = old && !isVoided(old) ? {} : citeUngrantedLine(submission, line, answers);
   return {
     submission,
     year: submission.year,
     listed,
     nominee,
-    line,
+    line: { ...line, answer: { ...line.answer, ...paper } },
     scope: await loadUnitScope(deps, unit),
     entries,
-    old: entries.find(({ id }) => id === line.granted?.earlierAwardId),
+    old,
     earlier: entries.filter(({ corrects }) => corrects?.submissionId === submissionId && corrects.line === index),
   };
 }

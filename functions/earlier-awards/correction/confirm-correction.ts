@@ -5,6 +5,7 @@ import { correctedAnswerMail } from "#functions/nominations/province-submission/
 import { startWriteBudget } from "#functions/nominations/province-submission/answers/apply-answer.ts";
 import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { finishRenumbering } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
+import { renumberUngrantedLines } from "#functions/nominations/province-submission/renumber/renumber-ungranted-lines.ts";
 import { applyRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -64,6 +65,7 @@ export async function prepareCorrection(
     recorded: { ...answered, as: actor },
     state: "recorded",
     revision: (standing?.revision ?? 0) + 1,
+    ...markWholePaper(corrects),
   };
 
   const nominationId = submission.entries[line]?.nominationId;
@@ -90,6 +92,10 @@ export async function prepareCorrection(
   };
 }
 
+function markWholePaper({ wholePaper, before }: NonNullable<EarlierAward["corrects"]>): Pick<SubmissionAnswer, "formerPaper"> {
+  return wholePaper && before.paper ? { formerPaper: before.paper } : {};
+}
+
 /** Builds a decision's change of number, unless another line of the same correction has made it. */
 function buildNumberChange(
   before: ProvinceSubmission,
@@ -114,11 +120,20 @@ export async function isNewNumberTaken(
   return submission !== undefined && submissions.isNumberTaken({ ...submission, number: corrects.renumbers, date });
 }
 
-/** Gives a decision's dossiers the number that a confirmed correction gave it. The sweep finishes what is left. */
-export async function renumberDossiers(deps: ConfirmDeps, { corrects, state }: EarlierAward): Promise<void> {
-  if (corrects?.renumbers === undefined || state !== "confirmed") return;
-  const submission = await deps.submissions.find(corrects.submissionId);
-  if (submission) await finishRenumbering(deps, submission, startWriteBudget(deps));
+/**
+ * Carries a paper's corrected number to its dossiers and its lines without an award, after an entry has corrected that
+ * paper or become such a line. The sweep finishes what a correction leaves.
+ */
+export async function spreadCorrectedNumber(deps: ConfirmDeps, entry: EarlierAward): Promise<void> {
+  const { corrects, source, state } = entry;
+  const hasRenumbered = state === "confirmed" && corrects?.wholePaper;
+  if (!source || !(hasRenumbered || isVoided(entry))) return;
+  const submission = await deps.submissions.find(source.submissionId);
+  if (!submission) return;
+
+  const deadline = startWriteBudget(deps);
+  if (hasRenumbered && submission.kind === "decision") await finishRenumbering(deps, submission, deadline);
+  await renumberUngrantedLines(deps, submission, deadline);
 }
 
 /** An entry that was refused or withdrawn keeps that state. Any other is withdrawn by the confirmation. */
@@ -139,7 +154,7 @@ async function buildDossierChange(
   { formerName, reason }: Readonly<Record<"formerName" | "reason", string>>,
 ): Promise<NominationChange> {
   const { at, as: actor } = answer.recorded;
-  const { voidedGrantId: _voidedGrantId, ...kept } = before;
+  const { voidedGrantId: _voidedGrantId, renumberedAnswer: _renumberedAnswer, ...kept } = before;
   const paper = paperIfDifferent(answer, before.grantorAnswer);
   const after = { ...kept, correction: { ...correction, ...paper }, updatedAt: at };
   // The store of earlier awards writes it, in the transaction of the correction.

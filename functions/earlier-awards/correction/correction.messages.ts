@@ -16,7 +16,7 @@ export const correctionMessages = defineMessages({
     alsoFor: "Số và ngày mới cũng được ghi cho các tên sau. Xin đối chiếu từng tên với bản chụp.",
     left: (count: number) => `Còn ${count} tên vẫn ghi số, ngày cũ`,
     leftWhy:
-      "Tên đã bị rút, bị trùng, đang có đính chính khác hoặc cần người khác xác nhận thì không được sửa cùng. Xin mở từng tên.",
+      "Tên bị trùng, đang có đính chính khác hoặc cần người khác xác nhận thì không được sửa cùng. Xin mở từng tên.",
     refuseLine: "Tên này không được khen thưởng",
     refuseHint:
       "Chỉ tên này bị hủy kết quả; các tên khác giữ nguyên. Nếu ghi sai tên, hình thức, số hoặc ngày, cần đính chính.",
@@ -45,7 +45,7 @@ export const correctionMessages = defineMessages({
     alsoFor: "These names get the new number and date too. Compare each with the scan.",
     left: (count) => `Names that still cite the old number or date: ${count}`,
     leftWhy:
-      "A name is left out if it was voided, is a duplicate, has another open correction or needs another confirmer. Open each one.",
+      "A name is left out if it is a duplicate, has another open correction or needs another confirmer. Open each one.",
     refuseLine: "This name was not granted the award",
     refuseHint:
       "This voids only this name, and the others stay. A wrong name, award, number or date needs a correction instead.",

@@ -79,7 +79,8 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         const obstacle = renumbers && (await findRenumberingObstacle(deps, submission, { number: renumbers, date }));
         if (obstacle) return { errors: { number: renumberingMessages[language].problems[obstacle] } };
 
-        const isForWholePaper = submission.kind === "decision" || wholePaper;
+        // The form asks only if the paper has other awards, which a decision's number always reaches.
+        const isForWholePaper = others.length === 0 || wholePaper;
         const entered = { by: viewer.person, at: deps.clock.now(), reason };
         const entry = await buildCorrection(deps, recorded, { ...wording, entered, isForWholePaper, renumbers });
         const duplicate = await findRecordedDuplicate(deps, entry, recorded.entries);
@@ -102,8 +103,7 @@ async function loadOtherLines(
     submission.kind === "proposal" && asksPaper(line)
       ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, line.answer)
       : [];
-  const entries = citing.map(({ entry }) => entry).filter((entry) => !isVoided(entry));
-  return describeLines(deps, judge, entries);
+  return describeLines(deps, judge, citing.map(({ entry }) => entry));
 }
 
 /** Returns the number of the alliance's own decision, if a correction changes that or its date. */

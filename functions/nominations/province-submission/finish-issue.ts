@@ -12,6 +12,7 @@ import { completeDispatch } from "../stages/complete-dispatch.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer } from "./answers/apply-answer.ts";
 import { buildSubmissionReference, uploadsOfPart } from "./province-submission.rules.ts";
 import { finishRenumbering } from "./renumber/apply-renumbering.ts";
+import { renumberUngrantedLines } from "./renumber/renumber-ungranted-lines.ts";
 import { listSpoilingDossiers, selectUnrecorded } from "./spoiled-paper.rules.ts";
 import type { IssueProblem } from "./submission-forms.rules.ts";
 
@@ -57,6 +58,7 @@ export async function finishPaper(deps: FinishDeps, id: Id): Promise<void> {
   const answers = submission.kind ? await deps.submissions.listAnswers(id) : [];
   for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
   await finishRenumbering(deps, submission, deadline);
+  await renumberUngrantedLines(deps, submission, deadline);
 
   if (deps.clock.now() > deadline)
     throw new Error(`Submission ${id} was not recorded in ${sweepBudgetSeconds} seconds`);

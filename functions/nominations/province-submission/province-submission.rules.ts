@@ -6,6 +6,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
 import { getStandingNumber, ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
+import { type AnsweredLine, followPaperCorrections, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import type {
   NumberAndDate,
   SubmissionCitation,
@@ -47,6 +48,13 @@ export function citeLine(submission: ProvinceSubmission, recorded: NumberAndDate
     submission.kind === "decision" && submission.renumbered ? citeSubmission(submission) : recorded;
   return { number, date };
 }
+
+/** Returns the paper of a refused or voided line. Such a line gets no correction of its own, and follows its paper's. */
+export const citeUngrantedLine = (
+  submission: ProvinceSubmission,
+  line: AnsweredLine,
+  answers: readonly SubmissionAnswer[],
+): NumberAndDate => citeLine(submission, followPaperCorrections(line.answer, answers));
 
 /** Returns a nomination's reference to its submission, with the number and date as they stand. */
 export function citeProvinceSubmission({

@@ -52,8 +52,8 @@ export async function exportSubmission(
 }
 
 function formatAnswerTitle(answer: SubmissionAnswer, answers: readonly SubmissionAnswer[]): string {
+  if (answer.revision === undefined) return messages.papers.answer(citeAnswer(answer, answers).number);
   const lines = mapAnsweredLines(answers);
-  if (answer.revision === undefined) return messages.papers.answer(citeAnswer(answer, lines).number);
   return messages.papers.correction(answer.outcomes.map(({ entry }) => lines.get(entry)?.name).join(", "));
 }
 

@@ -30,6 +30,7 @@ const kindsWithOpenReason: ReadonlySet<NominationEvent["kind"]> = new Set([
   "reassigned",
   "amended",
   "answer-corrected",
+  "answer-renumbered",
   "submission-renumbered",
   "revoked",
 ]);

@@ -76,6 +76,10 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         ...(replaced ? await buildWrites(table, replaced) : []),
         ...(answer ? [buildAnswerWrite(answer)] : []),
         ...(paper ? buildNumberChangeWrites(paper) : []),
+        // A decision's change of number has this follow-up already, and a transaction writes a row only once.
+        ...(answer?.formerPaper && !paper
+          ? [buildFollowUpWrite({ kind: "recorded-paper", recordId: answer.submissionId, at })]
+          : []),
         ...(dossier ? (await prepareNominationSave(table, dossier)).writes : []),
         ...(entry.source && isVoided(entry)
           ? [buildFollowUpWrite({ kind: "voided-grant", recordId: entry.id, at })]

@@ -11,7 +11,6 @@ import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/prov
 import {
   citeAnswer,
   listGrantedEntries,
-  mapAnsweredLines,
   type SubmissionAnswer,
 } from "#schemas/submissions/submission-answer.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -99,9 +98,8 @@ async function recordAnswer(
 
   const { number: typedNumber, date, issuer } = form.values;
   const outcomes = listOutcomes(submission, form.values);
-  const lines = mapAnsweredLines(answers);
   const sameNumber = answers
-    .map((answer) => ({ answer, cited: citeAnswer(answer, lines) }))
+    .map((answer) => ({ answer, cited: citeAnswer(answer, answers) }))
     .filter(({ cited }) => hasSameNumberAndCode(cited, { number: typedNumber, date }));
   const samePaper = sameNumber.filter(({ cited }) => cited.date === date);
   if (samePaper.some(({ answer }) => hasOutcomes(answer, outcomes))) return seeOther(path);

@@ -88,7 +88,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
         .filter(({ revision }) => revision === undefined)
         .map((answer) => {
           const { issuer, scan, outcomes, recorded, state } = answer;
-          const paper = citeLine(submission, citeAnswer(answer, current));
+          const paper = citeLine(submission, citeAnswer(answer, answers));
           const lines = outcomes.flatMap(({ entry }) => current.get(entry) ?? []);
           const count = (wanted: LineAwardState) =>
             lines.filter((line) => lineAwardState(line, voidedIds) === wanted).length;

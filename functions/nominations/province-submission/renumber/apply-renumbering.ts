@@ -3,7 +3,7 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { citeAnswer, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { citeAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSignedOnDrawnFile } from "#schemas/submissions/submission-reference.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import { wasDrawnBlank } from "../draw/store-paper-files.ts";
@@ -23,8 +23,7 @@ export async function findRenumberingObstacle(
   if (paper.kind !== "proposal") return undefined;
 
   const answers = await submissions.listAnswers(paper.id);
-  const lines = mapAnsweredLines(answers);
-  const isAfterAnswer = answers.some((answer) => !answer.revision && citeAnswer(answer, lines).date < date);
+  const isAfterAnswer = answers.some((answer) => !answer.revision && citeAnswer(answer, answers).date < date);
   return isAfterAnswer ? "afterAnswer" : undefined;
 }
 

@@ -2,11 +2,15 @@
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
+import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
+import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
 import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { exportStored } from "#test/functions/reports/export/export-stored.ts";
@@ -16,7 +20,7 @@ import { secondReviewer, secondReviewerFile } from "#test/support/one-province.t
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
-import { ask, createProvinceWorld, idOf, type ProvinceWorld } from "./province-world.ts";
+import { ask, createProvinceWorld, idOf, type ProvinceWorld, unitId } from "./province-world.ts";
 
 let world: ProvinceWorld;
 let deps: ProvinceWorld["deps"];
@@ -36,7 +40,8 @@ const isTaken = async (number: number) => deps.submissions.isNumberTaken({ ...(a
 
 async function listDifferences(): Promise<string[]> {
   const { records } = await loadNominationRecords(deps, ids);
-  return (await verifySubmissions(deps, records)).flatMap(({ differences }) => differences);
+  const checks = [...(await verifySubmissions(deps, records)), await verifyCorrections(deps, records)];
+  return checks.flatMap(({ differences }) => differences);
 }
 
 /** Makes the filed copy the drawn PDF with a digital signature. */
@@ -119,6 +124,70 @@ describe("a decision's number", () => {
     await world.correct(paperId, 2, { number: "614" });
     expect([await listNumbers(), await isTaken(614), await isTaken(641)]).toEqual([[614, 614, 614], true, false]);
     expect(await listDifferences()).toEqual([]);
+  });
+});
+
+describe("the lines without an award", () => {
+  const readRegister = async () => parsePage(await showRegister(deps, ask("lan", "year=2022"))).text;
+  const readCited = async (line: number) => /Văn bản số (\d+)/u.exec(await readDossier(line))?.[1];
+  const answerLine = async (line: number, action: string) =>
+    idOf(await world.answer("desk", await world.findEntryId(paperId, line), action));
+
+  /** The first line stands, the second is withdrawn after its confirmation, and the third is refused. */
+  async function recordAnswer() {
+    ({ paperId, ids } = await world.filePaper("MERIT_PROVINCE", ["Lê Ánh", "Lê Bảy", "Lê Chín"], "7"));
+    await deps.uploadScan(paperId, "evidence");
+    const paper = Object.entries({ number: "614/QĐ-UBND", date: "10/10/2022", issuer: "Tỉnh" });
+    const outcomes = ["granted", "granted", "refused"].map((outcome, line): [string, string] => [outcome, ids[line]!]);
+    idOf(await deps.request("lan", paperId, { fields: [...paper, ...outcomes] }));
+    await answerLine(1, "confirm");
+    await answerLine(1, "withdraw");
+  }
+
+  it("follow a decision's number, also if a line was corrected before its withdrawal", async () => {
+    ({ paperId, ids } = await world.filePaper("COMMENDATION", ["Lê Ánh", "Lê Bảy"], "614"));
+    await world.correct(paperId, 1, { name: "Lê Bẩy" });
+    await answerLine(1, "withdraw");
+    const id = await world.correct(paperId, 0, { number: "641" });
+
+    expect((await readRegister()).match(/\d+(?=\/QĐ)/gu)).toEqual(["641", "641"]);
+    expect(parsePage(await showEntry(deps, ask("desk", "", { id }))).text).not.toContain("vẫn ghi số");
+    expect(await listDifferences()).toEqual([]);
+  });
+
+  it("follow each correction of an answer's number", async () => {
+    await recordAnswer();
+    for (const number of ["641", "651", "614"]) {
+      await world.correct(paperId, 0, { number: `${number}/QĐ-UBND` });
+      expect((await readRegister()).match(/\d+(?=\/QĐ)/gu)).toEqual([number, number]);
+      expect([await readCited(1), await readCited(2)]).toEqual([number, number]);
+      expect(parsePage(await deps.request("lan", paperId)).text).toMatch(new RegExp(`số ${number}/[^.]+1 được`, "u"));
+      expect(await listDifferences()).toEqual([]);
+    }
+  });
+
+  it("are granted under the corrected number", async () => {
+    await recordAnswer();
+    await world.correct(paperId, 0, { number: "641/QĐ-UBND" });
+    const fields = { name: "Lê Chín", award: "MERIT_PROVINCE", reason: "Ghi sót" };
+    const id = idOf(await enterAward(deps, ask("lan", `submission=${paperId}&line=2`, { unit: unitId }, fields)));
+    await world.answer("lan", id, "send");
+    await world.answer("desk", id, "confirm");
+    expect((await deps.earlierAwards.find(id))?.number).toBe("641/QĐ-UBND");
+
+    await world.correct(paperId, 2, { number: "700/QĐ-UBND" });
+    expect([await readCited(1), await readCited(2), await listDifferences()]).toEqual(["641", "700", []]);
+  });
+
+  it("follow with the sweep if the confirmation dies", async () => {
+    await recordAnswer();
+    deps.setNow("2022-10-12T03:00:00.000Z");
+    const id = await world.sendCorrection(paperId, 0, { number: "641/QĐ-UBND" });
+    const request = ask("desk", "", { id }, { action: "confirm" });
+    await cutOff(deps, "earlierAwards.save", (dying) => answerEntry(dying, request));
+    expect(await readCited(2)).toBe("614");
+    await sweepLater(deps);
+    expect([await readCited(1), await readCited(2)]).toEqual(["641", "641"]);
   });
 });
 
