@@ -81,6 +81,8 @@ export const migrations = [
   { name: "separate-thematic-flags", to: 20, scope: "table" },
   { name: "index-phones", to: 20, scope: "table" },
   { name: "move-ended-units", to: 20, scope: "table" },
+  { name: "link-loaded-mergers", to: 20, scope: "table" },
+  { name: "mark-blank-papers", to: 20, scope: "table" },
   { name: "rekey-queues", to: 20, scope: "table" },
 ] as const;
 

@@ -82,6 +82,8 @@ export const ProvinceSubmission = z.object({
    * numbers a paper after it is signed (Nghị định 30/2020/NĐ-CP, Article 15).
    */
   number: DecisionNumber.optional(),
+  /** Its drawn PDF prints no number or date. No hash covers it, because a migration added it to sent papers. */
+  wasDrawnBlank: z.literal(true).optional(),
   /** While the paper is blank, this is the day of its drawing. */
   date: LocalDate,
   signer: z.object({ name: NonEmptyString, signsAs: z.enum(["own", "deputy", "acting"]) }),

@@ -3,6 +3,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { recordMeeting } from "#infra/scenarios/demo/steps/province.ts";
 import { type SeasonHost, startSeasonHost } from "#test/journeys/support/season-host.ts";
 import { launchBrowser } from "./support/browser.ts";
@@ -52,6 +53,23 @@ it("has none on the pages of giấy khen, proposals and answers", async () => {
   await expectNoProblems(reviewer, "/submissions");
   await expectNoProblems(reviewer, records.proposal);
   await expectNoProblemsWithErrors();
+});
+
+it("has none on the pages that correct a filed number", async () => {
+  const path = `${records.proposal}?renumber`;
+  await expectNoProblems(reviewer, path);
+  await expectNoProblemsWithErrors();
+  await page.locator("input[name=number]").fill("641");
+  await page.locator("textarea[name=reason]").fill("Gõ nhầm số");
+  await page.locator("main form button").click();
+  await page.locator(".notice.warning").waitFor();
+
+  await expectNoProblems(demoUsers.desk, path);
+  await page.locator("input[name=compared]").check();
+  await page.locator("main form button").first().click();
+  await page.locator("input[name=compared]").waitFor({ state: "detached" });
+  await expectNoProblems(reviewer, records.proposal);
+  expect(await page.locator("h1").innerText()).toContain("641");
 });
 
 it("has none on the pages of blocs and their meetings", async () => {

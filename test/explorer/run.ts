@@ -128,9 +128,8 @@ export async function run(setting: Setting, script: Script, options: RunOptions)
   };
 }
 
-/** A paper that was drawn blank keeps that file when it gets its number. */
 function countBlankPapers({ records }: World) {
-  const drawn = records.all("submission").filter((paper) => paper.drawn.name.includes("-chua-co-so"));
+  const drawn = records.all("submission").filter((paper) => paper.wasDrawnBlank);
   const filedKinds = drawn.flatMap(({ state, kind }) => (state === "issued" ? (kind ?? "submission") : []));
   return { drawn: drawn.length, filed: filedKinds.length, filedKinds: [...new Set(filedKinds)].sort() };
 }

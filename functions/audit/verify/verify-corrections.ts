@@ -31,7 +31,11 @@ export async function verifyCorrections(
     return listDifferences([
       { what, recorded: nomination.correction, found: expected.found.correction },
       { what: `${label}: amended line`, recorded: nomination.amendedLine, found: expected.found.amendedLine },
-      { what: `${label}: corrected number of the answer`, recorded: nomination.renumberedAnswer, found: expected.found.renumberedAnswer },
+      {
+        what: `${label}: corrected number of the answer`,
+        recorded: nomination.renumberedAnswer,
+        found: expected.found.renumberedAnswer,
+      },
     ]);
   });
   return {

@@ -26,7 +26,14 @@ import { parseDecisionId } from "../draft/decision-id.rules.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { AmendDecisionPage, AmendPreviewPage, type AmendView } from "./amend-decision.page.tsx";
-import { fillAmendForm, listChangedIds, listRows, parseAmendForm, withOneAwardee } from "./amend-form.rules.ts";
+import {
+  fillAmendForm,
+  listChangedIds,
+  listChangedTexts,
+  listRows,
+  parseAmendForm,
+  withOneAwardee,
+} from "./amend-form.rules.ts";
 import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
@@ -117,7 +124,8 @@ async function showNewForm(
 async function parsePostedAmendment(deps: AmendDeps, { awardees }: Decision, view: AmendView, posted: URLSearchParams) {
   const changedIds = listChangedIds(posted);
   const changed = awardees.filter(({ nominationId }) => changedIds.includes(nominationId));
-  const { form, values } = parseAmendForm(view, posted, await loadUnitNames(deps, changed));
+  const unitNames = await loadUnitNames(deps, changed, listChangedTexts(view, posted));
+  const { form, values } = parseAmendForm(view, posted, unitNames);
   return { form, amendment: values && { ...values, id: view.formId, original: view.decisionId, act: view.act } };
 }
 

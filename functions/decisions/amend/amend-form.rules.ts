@@ -48,6 +48,16 @@ export function listChangedIds(posted: URLSearchParams): string[] {
   return listRows(posted).flatMap((index) => posted.get(`nominee-${index}`) ?? []);
 }
 
+/** Lists the new wordings of a posted form, and the lines that they change. */
+export function listChangedTexts({ lines }: AmendFormSpec, posted: URLSearchParams): string[] {
+  const changedIds = listChangedIds(posted);
+  const changed = lines.filter(({ nominationId }) => changedIds.includes(nominationId));
+  return [
+    ...listRows(posted).flatMap((index) => posted.get(`to-${index}`) ?? []),
+    ...changed.map(({ line }) => joinParts(line.name, line.place)),
+  ];
+}
+
 /** Restricts a posted form to one awardee. An empty additional row stays empty. */
 export function withOneAwardee(posted: URLSearchParams, nominationId: Id): URLSearchParams {
   const input = new URLSearchParams(posted);

@@ -5,15 +5,14 @@ import type { Awardee } from "#schemas/decision.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { lineageNames, organisationLineage } from "#schemas/rules/award-history.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
 import type { UnitNames } from "./other-unit.rules.ts";
 
-/** Loads the names that tell each awardee's unit from the others of its province, by nomination. */
+/** Loads the names that tell each awardee's unit from those others of its province that `texts` name, by nomination. */
 export async function loadUnitNames(
-  deps: Pick<Deps, "clock" | "registry">,
+  deps: Pick<Deps, "registry">,
   awardees: readonly Awardee[],
+  texts: readonly string[],
 ): Promise<ReadonlyMap<Id, UnitNames>> {
-  const today = toLocalDate(deps.clock.now());
   const lineages = await loadLineages(deps, [...new Set(awardees.map(({ nominee }) => nominee.organisationId))]);
   const checked = awardees.flatMap((awardee) => {
     const unit = lineages.get(awardee.nominee.organisationId);
@@ -21,13 +20,13 @@ export async function loadUnitNames(
   });
 
   const provinces = [...new Set(checked.map(({ unit }) => unit.province))];
-  const active = (await mapInBatches(provinces, (province) => deps.registry.listOrganisations(province, today))).flat();
-  const merged = await loadLineages(deps, [...new Set(active.flatMap(({ predecessors }) => predecessors))]);
-  const known = new Map([...lineages, ...merged, ...active.map((one) => [one.id, one] as const)]);
+  const named = (await mapInBatches(provinces, (province) => deps.registry.listUnitsNamedIn(province, texts))).flat();
+  const merged = await loadLineages(deps, [...new Set(named.flatMap(({ predecessors }) => predecessors))]);
+  const known = new Map([...lineages, ...merged, ...named.map((one) => [one.id, one] as const)]);
 
   return new Map(
     checked.map(({ awardee, unit }) => {
-      const neighbours = active.filter(({ province }) => province === unit.province);
+      const neighbours = named.filter(({ province }) => province === unit.province);
       const successors = neighbours.filter(({ id }) =>
         organisationLineage(id, known).some((one) => one.id === unit.id),
       );

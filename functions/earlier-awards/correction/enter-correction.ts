@@ -103,7 +103,11 @@ async function loadOtherLines(
     submission.kind === "proposal" && asksPaper(line)
       ? await loadLinesCiting(deps, { submissionId: submission.id, line: line.entry }, line.answer)
       : [];
-  return describeLines(deps, judge, citing.map(({ entry }) => entry));
+  return describeLines(
+    deps,
+    judge,
+    citing.map(({ entry }) => entry),
+  );
 }
 
 /** Returns the number of the alliance's own decision, if a correction changes that or its date. */

@@ -6,7 +6,11 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
 import { getStandingNumber, ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
-import { type AnsweredLine, followPaperCorrections, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
+import {
+  type AnsweredLine,
+  followPaperCorrections,
+  type SubmissionAnswer,
+} from "#schemas/submissions/submission-answer.ts";
 import type {
   NumberAndDate,
   SubmissionCitation,
@@ -93,7 +97,7 @@ export const pinUploads = (files: readonly DossierFile[], part: SubmissionPart):
 export const hashSubmission = (submission: ProvinceSubmission, sha256: (text: string) => string): string =>
   digestWithout(
     ProvinceSubmission.parse(submission),
-    ["answeredEntries", "renumbered", "renumbering", "state", "version"],
+    ["answeredEntries", "renumbered", "renumbering", "state", "version", "wasDrawnBlank"],
     sha256,
   );
 

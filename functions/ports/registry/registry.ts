@@ -93,6 +93,8 @@ export type Registry = PledgeStore & {
     day: LocalDate,
     name: string,
   ) => Promise<{ readonly names: readonly UnitName[]; readonly total: number }>;
+  /** Lists a province's units, ended ones too, whose name occurs in one of the texts, ignoring accents and spacing. */
+  readonly listUnitsNamedIn: (province: string, texts: readonly string[]) => Promise<Organisation[]>;
   /**
    * Lists a province's active units with this registration number or this name, ignoring accents. Only the matches by
    * name lag, and they serve only to warn or to suggest.

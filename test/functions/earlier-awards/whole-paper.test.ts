@@ -175,7 +175,7 @@ describe("a correction of a whole paper", () => {
     expect(await paper.listNumbers()).toEqual([641, 614, 614]);
   });
 
-  it("leaves a voided line and one with an open correction, and says so", async () => {
+  it("leaves a line with an open correction, and names only that one", async () => {
     const paper = await recordPaper([...three, "Lê Dần", "Lê Én"]);
     await act(admin, paper.entryIds[1]!, "refuse");
     await paper.send(lan, { name: "Lê Chính", number: "614/QĐ" }, 2);
@@ -183,7 +183,7 @@ describe("a correction of a whole paper", () => {
     expect((await readEntry(admin, id)).text).not.toContain("Lê Bảy");
     await act(admin, id, "confirm");
     expect(await paper.listNumbers()).toEqual([641, 614, 614, 641, 641]);
-    expect((await readEntry(admin, id)).text).toMatch(/Còn 2 tên vẫn ghi số, ngày cũ.*Lê Bảy.*Lê Chín/u);
+    expect((await readEntry(admin, id)).text).toMatch(/Còn 1 tên vẫn ghi số, ngày cũ.*Lê Chín/u);
     expect(
       /Văn bản số (\d+)\/QĐ ngày [\d/]+ 4 được khen thưởng, 1 không/u.exec(
         parsePage(await deps.request("lan", paper.paperId)).text,

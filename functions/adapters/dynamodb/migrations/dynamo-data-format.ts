@@ -16,8 +16,10 @@ import { listAwards } from "./list-awards.ts";
 import { listClusterYears } from "./list-cluster-years.ts";
 import { listKeyExpiries } from "./list-key-expiries.ts";
 import { listOpenQuestions } from "./list-open-questions.ts";
+import { markBlankPapers } from "./mark-blank-papers.ts";
 import { numberNominations } from "./number-nominations.ts";
 import { indexPhones } from "./registry/index-phones.ts";
+import { linkLoadedMergers } from "./registry/link-loaded-mergers.ts";
 import { moveEndedUnits } from "./registry/move-ended-units.ts";
 import { retainPeopleLists } from "./retain-people-lists.ts";
 import type { TableScanner } from "./scan-table.ts";
@@ -72,6 +74,8 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "separate-thematic-flags": separateThematicFlags,
   "index-phones": indexPhones,
   "move-ended-units": moveEndedUnits,
+  "link-loaded-mergers": linkLoadedMergers,
+  "mark-blank-papers": markBlankPapers,
   "rekey-queues": indexNominations,
 };
 

@@ -32,6 +32,7 @@ import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { emptyRegistryFile, keepFormerFacts, keepPhonesAndAffiliations, registryBatchSize } from "./edited-rows.ts";
 import { keepCouncilDays, saveLoadedCouncilDays } from "./loaded-council-days.ts";
+import { linkMergedUnits } from "./merged-units.ts";
 import { buildUnitNameWrites, buildReindexWrite } from "./organisation-writes.ts";
 import { rebuildAwardSums, rebuildGrantSums, rebuildNominationSums } from "./rebuild-sums.ts";
 import {
@@ -87,7 +88,9 @@ async function importFile(table: WorkTable, clock: Clock, access: RecordSigning,
 
   // An edit in the web UI may have kept the file's row out.
   const unitKeys = file.organisations.map(({ id }) => keys.organisation(id));
-  await indexEditedUnits(table, await table.getMany(Organisation, unitKeys));
+  const units = await table.getMany(Organisation, unitKeys);
+  await indexEditedUnits(table, units);
+  await linkMergedUnits(table, units);
 }
 
 /** The first event also writes the log's initial event. */

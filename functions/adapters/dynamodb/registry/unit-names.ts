@@ -24,7 +24,7 @@ const maxNames = 200;
  */
 export const createUnitNameMethods = (
   table: WorkTable,
-): Pick<Registry, "listSimilarUnits" | "countUnits" | "searchUnits"> => ({
+): Pick<Registry, "listSimilarUnits" | "listUnitsNamedIn" | "countUnits" | "searchUnits"> => ({
   countUnits: async (province, day) =>
     (await table.count({ partition: keys.unitName(province, "").PK, inForceOn: day })).matched,
   searchUnits: async (province, day, name) => {
@@ -37,6 +37,16 @@ export const createUnitNameMethods = (
     const scanLimit = matched > maxNames ? Math.ceil((scanned * maxNames) / matched) : undefined;
     const names = await table.queryAll(UnitName, query, scanLimit);
     return { names, total: matched };
+  },
+  listUnitsNamedIn: async (province, texts) => {
+    const query = { partition: keys.unitName(province, "").PK, projection: ["id", "name"] };
+    const names = await table.queryAll(UnitName.pick({ id: true, name: true }), query);
+    const searched = texts.map((text) => toLettersAndDigits(normaliseUnitName(text))).join(" ");
+    const named = names.filter(({ name }) => searched.includes(toLettersAndDigits(name)));
+    return table.getMany(
+      Organisation,
+      named.map(({ id }) => keys.organisation(id)),
+    );
   },
   listSimilarUnits: async (unit, day) => {
     const { province, name, registrationNumber = "" } = unit;
@@ -52,6 +62,8 @@ export const createUnitNameMethods = (
     return [...byName.items, ...byNumber].filter((candidate) => isInForce(candidate, day));
   },
 });
+
+const toLettersAndDigits = (name: string): string => name.replaceAll(/[^\p{L}\d]/gu, "");
 
 /** The claim row knows a new number. The index adds ended units, and those not yet claimed. */
 async function findByNumber(table: WorkTable, partition: string): Promise<UnitName[]> {

@@ -8,11 +8,7 @@ import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { isWord } from "#schemas/files/dossier.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { awaitsAnswer, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import {
-  citeAnswer,
-  listGrantedEntries,
-  type SubmissionAnswer,
-} from "#schemas/submissions/submission-answer.ts";
+import { citeAnswer, listGrantedEntries, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { uploadReturnQuery } from "../../documents/files.rules.ts";
 import { hasUnsettledUploads } from "../../documents/files.rules.ts";

@@ -8,9 +8,6 @@ type Paper = Pick<ProvinceSubmission, "contentHash" | "id" | "number">;
 /** Stands for the number in a blank paper's file name. */
 const blankLabel = "chua-co-so";
 
-/** Only the name of the drawn file tells, because a filed paper has its number either way. */
-export const wasDrawnBlank = ({ drawn }: Pick<ProvinceSubmission, "drawn">): boolean => drawn.name.includes(blankLabel);
-
 /** Stores a file of a paper. Its id follows from the paper's content and `label`, so a repeat makes no second one. */
 export const storePaperFile = (
   { files, hasher }: StoreDeps,

@@ -6,7 +6,6 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import { citeAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSignedOnDrawnFile } from "#schemas/submissions/submission-reference.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
-import { wasDrawnBlank } from "../draw/store-paper-files.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 import type { PaperNumber } from "./renumbering.rules.ts";
 
@@ -18,7 +17,7 @@ export async function findRenumberingObstacle(
   paper: ProvinceSubmission,
   { number, date }: PaperNumber,
 ): Promise<RenumberingObstacle | undefined> {
-  if (paper.issue && isSignedOnDrawnFile(paper.issue) && !wasDrawnBlank(paper)) return "printed";
+  if (paper.issue && isSignedOnDrawnFile(paper.issue) && !paper.wasDrawnBlank) return "printed";
   if (await submissions.isNumberTaken({ ...paper, number, date })) return "taken";
   if (paper.kind !== "proposal") return undefined;
 

@@ -25,7 +25,20 @@ export const ofPapers: Disturbances = {
       const isOfUnit = ({ nominee }: SubmissionEntry) => nominee?.organisationId === entry.organisationId;
       const line = paper.entries.findIndex(isOfUnit);
       const path = `/units/${entry.organisationId}/earlier-awards?submission=${paper.id}&line=${line}`;
-      return [send(reviewer, path, { reason: ["Ghi nhầm tên (mẫu)."], name: [inventName(chooser)] })];
+      const change = chooser.chance("number", 0.4)
+        ? { number: [String(chooser.integer("new number", 1, 900))] }
+        : { name: [inventName(chooser)] };
+      return [send(reviewer, path, { reason: ["Ghi nhầm (mẫu)."], ...change })];
+    },
+  ],
+  "correct a filed number": [
+    20,
+    ({ world: { records }, chooser, waiting, reviewer }) => {
+      const paperId = records.find("nomination", waiting.id)?.provinceSubmission?.id ?? waiting.id;
+      const paper = records.find("submission", paperId);
+      if (paper?.state !== "issued" || paper.kind === "decision") return false;
+      const number = [String(chooser.integer("number", 1, 900))];
+      return [send(reviewer, `/submissions/${paper.id}?renumber`, { number, reason: ["Ghi nhầm số (mẫu)."] })];
     },
   ],
   "change the law under a paper": [

@@ -2,12 +2,16 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { keys } from "#functions/adapters/dynamodb/keys.ts";
+import { linkLoadedMergers } from "#functions/adapters/dynamodb/migrations/registry/link-loaded-mergers.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { amendDecision } from "#functions/decisions/amend/amend-decision.handler.ts";
 import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import { showAwards } from "#functions/decisions/unit-awards/show-awards.handler.ts";
 import { recogniseFile } from "#functions/decisions/verify/recognise-file.ts";
 import { loadDecisionVerification } from "#functions/decisions/verify/verification.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { describeDocumentData } from "#schemas/rules/decisions/produced-document.rules.ts";
@@ -15,6 +19,7 @@ import { aPageRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { loadPayList } from "./national-readers.ts";
 import { type Changes, createNationalWorld, type NationalWorld } from "./national-world.ts";
 
@@ -112,6 +117,14 @@ describe("the correction's form", () => {
     expect((await world.postAmendment("correct", [row], changes)).page.status).toBe(303);
   });
 
+  it("refuses the name of a unit that has ended", async () => {
+    await editUnits({ "htx-khac": { until: "2022-11-01" } });
+    const { page } = await withoutWrites(world.deps, () =>
+      world.postAmendment("correct", [unit], { name: "HTX khác" }),
+    );
+    expect(page.text).toContain("là một đơn vị khác");
+  });
+
   it("accepts the name of the unit's successor", async () => {
     await editUnits({ "htx-po-ko": { until: "2022-11-01" }, "htx-khac": { predecessors: ["htx-po-ko"] } });
     expect((await world.postAmendment("change", [unit], { name: "HTX khác" })).page.status).toBe(303);
@@ -194,11 +207,36 @@ describe("a unit's public page", () => {
 
   it.each([
     ["htx-khac", { mergedInto: "htx-po-ko" }, "htx-po-ko"],
+    ["htx-khac", {}, "htx-po-ko"],
     ["lm-gia-lai", {}, "lm-dak-lak"],
   ])("links the successor of %s", async (id, link, successorId) => {
     await editUnits({ [id]: { until: "2022-11-01", ...link }, [successorId]: { predecessors: [id] } });
     const { text, links } = await openUnit(id);
     expect(text).toContain("rồi sáp nhập vào");
     expect(links.map(({ href }) => href)).toContain(`/units/${successorId}/awards`);
+  });
+
+  it("names no successor of a unit that was split", async () => {
+    const heir = { predecessors: ["htx-khac"] };
+    const second = {
+      ...sampleRegistry.organisations.find(({ id }) => id === "htx-po-ko"),
+      id: "htx-moi",
+      name: "HTX Mới",
+    };
+    const organisations = [
+      { ...second, ...heir },
+      { ...second, ...heir, id: "htx-moi-2", name: "HTX Mới 2" },
+    ];
+    await editUnits({ "htx-khac": { until: "2022-11-01" } });
+    await world.deps.importRegistryFile(RegistryFile.parse({ organisations }));
+    expect((await openUnit("htx-khac")).text).toContain("đã chấm dứt hoạt động");
+  });
+
+  it("links the successor of a merger that an earlier release loaded, after the upgrade", async () => {
+    await editUnits({ "htx-khac": { until: "2022-11-01" } });
+    const table = dynamoWorkTable(localConfig.tables.work);
+    await table.write([{ at: keys.organisation("htx-po-ko"), set: { predecessors: ["htx-khac"] } }]);
+    await linkLoadedMergers({ table, scanner: scanFromStart() });
+    expect((await openUnit("htx-khac")).text).toContain("rồi sáp nhập vào");
   });
 });

@@ -1,6 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { markBlankPapers } from "#functions/adapters/dynamodb/migrations/mark-blank-papers.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
@@ -13,13 +15,16 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import { exportStored } from "#test/functions/reports/export/export-stored.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
+import { anId } from "#test/support/a-session.ts";
 import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { secondReviewer, secondReviewerFile } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { ask, createProvinceWorld, idOf, type ProvinceWorld, unitId } from "./province-world.ts";
 
 let world: ProvinceWorld;
@@ -266,6 +271,25 @@ describe("a submission's number", () => {
     await markSignedDigitally();
     expect((await withoutWrites(deps, () => propose())).text).toContain("in sẵn số và ngày");
   });
+
+  it.each(["this release", "an earlier one"])(
+    "changes on a digitally signed paper that %s drew blank",
+    async (release) => {
+      const dossier = await deps.saveAtDispatch({ id: anId("n", 9), award: "MERIT_PROVINCE" });
+      paperId = await deps.drawProposal("lan", dossier, { number: "", date: "", addressee: "Tỉnh" });
+      ids = [dossier.id];
+      idOf(await deps.request("lan", paperId, { fields: { how: "scan", number: "615", date: "10/10/2022" } }));
+      if (release === "an earlier one") {
+        const { wasDrawnBlank: _added, ...stored } = await findPaper();
+        await deps.submissions.save(stored);
+        await markBlankPapers({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
+        expect(await listDifferences()).toEqual([]);
+      }
+
+      await markSignedDigitally();
+      expect((await propose()).status).toBe(303);
+    },
+  );
 
   it("is not dated after its answer", async () => {
     await deps.uploadScan(paperId, "evidence");
