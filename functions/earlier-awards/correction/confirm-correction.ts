@@ -92,7 +92,10 @@ export async function prepareCorrection(
   };
 }
 
-function markWholePaper({ wholePaper, before }: NonNullable<EarlierAward["corrects"]>): Pick<SubmissionAnswer, "formerPaper"> {
+function markWholePaper({
+  wholePaper,
+  before,
+}: NonNullable<EarlierAward["corrects"]>): Pick<SubmissionAnswer, "formerPaper"> {
   return wholePaper && before.paper ? { formerPaper: before.paper } : {};
 }
 
