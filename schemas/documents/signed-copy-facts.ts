@@ -39,7 +39,3 @@ export const wasValidDuring = ({ validFrom, claims }: SignerFacts, { from, until
 
 export const isSigned = ({ signers, hasUnverifiedSigner }: SignedCopyFacts): boolean =>
   signers.length > 0 || hasUnverifiedSigner;
-
-/** Whether it is this system's own PDF, which nobody has signed. */
-export const isUnsignedOriginal = (facts: SignedCopyFacts): boolean =>
-  !isSigned(facts) && (facts.embedded !== undefined || facts.pages === "same" || facts.pages === "filled-in");

@@ -11,7 +11,7 @@ import type {
   RegisterEntry,
 } from "#schemas/documents/external-signing.ts";
 import type { SignatureProblem } from "#schemas/documents/signature-check.ts";
-import { isSigned, isUnsignedOriginal } from "#schemas/documents/signed-copy-facts.ts";
+import { isSigned } from "#schemas/documents/signed-copy-facts.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
@@ -148,10 +148,11 @@ export async function checkUpload(
   const drawn = await loadDrawn(deps, decision, isBlank ? undefined : entry);
   const facts = await deps.checkSignedCopy({ signed, drawn, isBlank });
 
+  const isDownload = !isSigned(facts) && (isSystemFile || facts.pages === "same");
   const findings = listFileFindings(facts, { from: earliestDate(decision), until: toLocalDate(at) });
   const mismatch = isSystemFile ? findEmbeddedMismatch(decision, entry, embedded) : undefined;
   return {
-    problem: mismatch ?? facts.problem ?? (isUnsignedOriginal(facts) ? "original" : undefined),
+    problem: mismatch ?? facts.problem ?? (isDownload ? "original" : undefined),
     checked: { kind: isSigned(facts) || facts.problem ? "digital" : "scan", findings },
     ...(!facts.problem && { isIntact: true }),
     signers: listDistinctClaims(facts.signers.filter(({ isConfirmed }) => isConfirmed).map(({ claims }) => claims)),

@@ -1,7 +1,6 @@
 import { listDoubts } from "#schemas/documents/signature-check.ts";
 import {
   isSigned,
-  isUnsignedOriginal,
   type SignedCopyFacts,
   type SigningDays,
   wasValidDuring,
@@ -66,7 +65,8 @@ function findProblem(facts: SignedCopyFacts, days: SigningDays): IssueProblem | 
   if (problem) return problem;
   if (hasUnverifiedSigner) return "unsupported";
   if (embedded !== undefined && embedded !== "drawn-list") return "other-list";
-  if (!isSigned(facts)) return isUnsignedOriginal(facts) ? "original" : "unsigned";
+  // The drawn file with a picture of the signature and seal on it counts as a scan.
+  if (!isSigned(facts)) return facts.pages === "same" ? "original" : "unsigned";
   if (!signers.every((signer) => wasValidDuring(signer, days))) return "certificate-period";
   return signers.every(({ allowsSigning }) => allowsSigning) ? undefined : "certificate-usage";
 }

@@ -52,7 +52,7 @@ describe("a signed copy of a drawn document", () => {
 
   it("tells a scan from the unsigned original", async () => {
     expect(await outcomeOf(aScan())).toBe("unsigned");
-    expect(await outcomeOf(edit(drawn, addName))).toBe("original");
+    expect(await outcomeOf(edit(drawn, addName))).toBe("unsigned");
     expect(await outcomeOf(drawn)).toBe("original");
   });
 

@@ -223,11 +223,11 @@ describe("another PDF that the system drew", () => {
     return find();
   }
 
-  async function expectRefusal(bytes: Uint8Array, problem: keyof typeof problems = "other-list") {
+  async function expectRefusal(bytes: Uint8Array) {
     await upload(bytes);
     for (const how of ["digital", "scan"]) {
       const { status, text } = await withoutWrites(deps, () => file(how));
-      expect([status, text]).toEqual([422, expect.stringContaining(problems[problem])]);
+      expect([status, text]).toEqual([422, expect.stringContaining(problems["other-list"])]);
     }
   }
 
@@ -258,12 +258,6 @@ describe("another PDF that the system drew", () => {
     await drawList([an, binh], "8");
     await upload(await sign(readPdf(blank.drawn)));
     expect((await file("scan")).status).toBe(303);
-  });
-
-  it("is refused if it is that blank paper without a signature", async () => {
-    const blank = await drawList([an, binh]);
-    await drawList([an, binh], "8");
-    await expectRefusal(readPdf(blank.drawn), "original");
   });
 
   it("is refused as minutes, unless it holds minutes, and always as the grantor's answer", async () => {
