@@ -149,7 +149,8 @@ async function sendDailyDigest(
   const now = clock.now();
   const seats = await registry.listSeatsByPerson(to.id, toLocalDate(now));
   const [{ rows }, allHeld] = await Promise.all([
-    loadTasks(deps, { person: to, seats }),
+    // A digest has no page's budget of reads, and work that it left out would never count as news.
+    loadTasks(deps, { person: to, seats }, { maxHiddenGroups: Infinity }),
     mailRecords.listHeldForDailyDigest(to.id),
   ]);
   const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld, rows);

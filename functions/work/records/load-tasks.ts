@@ -16,6 +16,7 @@ import { hasAwaitedStandIn } from "../has-awaited-stand-in.ts";
 import { proposesHolder, proposesSigner } from "../registry/proposal-work.rules.ts";
 import { collectWork } from "./collect-work.ts";
 import { addContacts, dropFutileCalls } from "./load-contacts.ts";
+import { maxGroupsPerPage } from "./query-hidden-groups.ts";
 import { type PersonLists, queryLists } from "./query-lists.ts";
 import { withTotal } from "./totals.rules.ts";
 import type { WorkDeps } from "./work-deps.ts";
@@ -36,9 +37,13 @@ export type TaskOverview = {
  * Loads what waits for a person. All queries finish before the records that they name are read, so those reads share
  * their batches.
  */
-export async function loadTasks(deps: WorkDeps, viewer: Viewer): Promise<TaskOverview> {
+export async function loadTasks(
+  deps: WorkDeps,
+  viewer: Viewer,
+  { maxHiddenGroups = maxGroupsPerPage }: { readonly maxHiddenGroups?: number } = {},
+): Promise<TaskOverview> {
   const now = deps.clock.now();
-  const [lists, judge] = await Promise.all([queryLists(deps, viewer), loadJudge(deps, viewer)]);
+  const [lists, judge] = await Promise.all([queryLists(deps, viewer, maxHiddenGroups), loadJudge(deps, viewer)]);
   const [{ work, appraised, organisations }, coveredIds] = await Promise.all([
     collectWork(deps, viewer, judge, lists, now),
     loadDecisionIdsWithStandIn(deps, viewer, lists),

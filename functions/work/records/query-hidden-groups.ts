@@ -7,7 +7,7 @@ import { type CutList, fromPage, none } from "./cut-list.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Each group costs one of the home page's requests, and full queues leave it only a few rows of its 500 KB. */
-const maxGroups = 2;
+export const maxGroupsPerPage = 2;
 const maxRowsPerGroup = 5;
 
 const groupKey = ({ seasonId, awaited, clusterId, decisionId }: OpenCount): string =>
@@ -15,13 +15,14 @@ const groupKey = ({ seasonId, awaited, clusterId, decisionId }: OpenCount): stri
 
 /**
  * One season's hundreds can fill the desk's queues, and an administrator has none. This reads some dossiers of each
- * vote or decision that the counters have and the queues do not.
+ * vote or decision that the counters have and the queues do not, earliest deadline first.
  */
 export async function queryHiddenGroups(
   deps: WorkDeps,
   seats: readonly Seat[],
   counts: readonly OpenCount[],
   queues: readonly CutList<ListedNomination>[],
+  maxGroups: number,
 ): Promise<CutList<CutList<ListedNomination>>> {
   const listed = queues.flatMap(({ items }) => items.flatMap((one) => toOpenCount(one) ?? []));
   // A blocked dossier brings no task for its group.
@@ -29,7 +30,7 @@ export async function queryHiddenGroups(
   const hidden = counts
     .filter((count) => seats.some((seat) => isGroupWorkOf(seat, count)))
     .filter((count) => !isProvincial(count) && !listedKeys.has(groupKey(count)))
-    .toSorted((a, b) => `${a.awaited} ${a.due}`.localeCompare(`${b.awaited} ${b.due}`));
+    .toSorted((a, b) => `${a.due} ${a.awaited}`.localeCompare(`${b.due} ${b.awaited}`));
   const groups = [...Map.groupBy(hidden, groupKey).values()];
 
   const items = await Promise.all(groups.slice(0, maxGroups).map((group) => queryGroup(deps, group)));

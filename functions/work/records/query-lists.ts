@@ -36,7 +36,7 @@ export const maxRows = {
 export type PersonLists = Awaited<ReturnType<typeof queryLists>>;
 
 /** Runs the bounded index queries that find the records in which a person may have work. */
-export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
+export async function queryLists(deps: WorkDeps, { person, seats }: Viewer, maxHiddenGroups: number) {
   const { nominations, registry, taskSources, clock } = deps;
   const has = (...roles: readonly RoleName[]) => hasRole(seats, ...roles);
   const today = toLocalDate(clock.now());
@@ -67,7 +67,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer) {
   // An unsigned decision brings its own task, so its dossiers need not be found.
   const undrafted = counts.filter(({ decisionId }) => !unsigned.items.some(({ id }) => id === decisionId));
   const [hidden, returned] = await Promise.all([
-    queryHiddenGroups(deps, seats, undrafted, queues),
+    queryHiddenGroups(deps, seats, undrafted, queues, maxHiddenGroups),
     mayBeReturned ? queryReturnedToOffice(deps, { person, seats }) : [],
   ]);
 

@@ -10,11 +10,12 @@ import { migrateData } from "#functions/migrations/migrate-data.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { homeFixture } from "./home-fixture.ts";
 
 const meter = inProcessReadMeter();
@@ -111,6 +112,21 @@ it("states the earliest deadline of the hidden dossiers, also by email", async (
     expect(text).toMatch(/28(\/|\s+tháng\s+)10/u);
     expect(text).not.toMatch(/31(\/|\s+tháng\s+)10/u);
   }
+});
+
+it("shows the hidden work that is due first on the home page, and all of it by email", async () => {
+  for (let number = 201; number <= 261; number += 1) await deps.waitAt(number, "council-vote");
+  for (const number of [301, 302]) {
+    const id = `dot-${number}`;
+    await deps.importRegistryFile(RegistryFile.parse({ seasons: [{ ...sampleRegistry.seasons[0], id, name: id }] }));
+    await deps.waitAt(number, "council-vote", { seasonId: id, due: `2022-11-0${number - 300}T16:59:59.999Z` });
+  }
+  await arriveLater(200);
+  expect(await deps.rows("desk")).toContainEqual(expect.stringMatching(/^Lập quyết định.*HTX Số 200/u));
+  expect((await deps.home("desk")).text).toContain("chưa hiện ở đây");
+
+  await sendDailyDigestNow(deps, signedInAs("desk").person);
+  for (const name of ["HTX Số 200", "dot-301", "dot-302"]) expect(deps.mails.at(-1)?.text).toContain(name);
 });
 
 it("finds a dossier with the keys of format 19 once the upgrade has replaced them", async () => {
