@@ -164,7 +164,9 @@ async function loadFilesToSubmit(
 
   const papers = sharedDocumentSlots(draft, await peopleLists.listFiles(draft.listId));
   const copies = addSharedDocuments(draft, ownFiles, { papers, at: clock.now() })?.files ?? [];
-  return [...ownFiles, ...copies];
+  // An unfinished replacement stops the whole list.
+  const held = papers.flatMap(({ unfinished }) => unfinished?.arrived.filter((page) => page.held) ?? []);
+  return [...ownFiles, ...copies, ...held];
 }
 
 /** Whether a draft still needs its head's confirmation. Signed copies that the officer uploaded replace it. */

@@ -99,6 +99,8 @@ function restoreFile(
 /** A generated document may have been removed because its text changed, so it is confirmed anew instead. */
 function isRestorable(files: readonly DossierFile[], file: DossierFile): file is AcceptedFile {
   if (file.state !== "accepted" || !file.removed || file.held || file.confirmed) return false;
+  // It was a page of an unfinished replacement, and would come back among the old pages.
+  if (file.batch?.replacesAll && file.expected !== undefined) return false;
   const pages = pagesOf(files, file.slot);
   const hasOtherInPlace = pages.some(
     ({ confirmed, sha256, name }) => confirmed ?? (sha256 === file.sha256 && name === file.name),
