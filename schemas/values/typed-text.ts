@@ -15,11 +15,25 @@ export const phoneSeparator = /[,;/]| - | hoặc | or /u;
 export const withoutPhoneLabel = (text: string): string =>
   normaliseTyped(text).replace(/^(?:tel|s?đt|dđ|di động|(?:số )?điện thoại)[:. ]*/u, "");
 
-/** Lists the numbers in a text that was stored as typed, as `readPhone` spells them and without an extension. */
+/** No number is typed in more groups of digits. */
+const maxDigitGroups = 8;
+
+/**
+ * Lists the numbers in a text that was stored as typed, as `readPhone` spells them. Labels, names and extensions may
+ * stand between them, or only a space.
+ */
 export function listPhones(text: string): string[] {
-  const input = withoutPhoneLabel(text);
-  const whole = toPhone(input) ?? toPhone(input.replace(phoneExtension, "").trim());
-  return whole === undefined ? input.split(phoneSeparator).flatMap((part) => toPhone(part) ?? []) : [whole];
+  const runs = normaliseTyped(text).split(/[^\d+ .()–-]/u);
+  return [...new Set(runs.flatMap((run) => joinDigitGroups(run.match(/\+?\d+/gu) ?? [])))];
+}
+
+/** Joins groups of digits into numbers, from the left, until the rest is none. */
+function joinDigitGroups(groups: readonly string[]): string[] {
+  for (let count = Math.min(groups.length, maxDigitGroups); count > 0; count -= 1) {
+    const phone = toPhone(groups.slice(0, count).join(""));
+    if (phone !== undefined) return [phone, ...joinDigitGroups(groups.slice(count))];
+  }
+  return [];
 }
 
 /** "(máy lẻ 102)", "ext. 102" or "(102)" at the end of a text. */

@@ -1,5 +1,6 @@
 import type { Organisation, Person } from "../../registry/registry.ts";
 import { eraseIfAddress, toErasedAddress } from "../../values/erased.ts";
+import { listPhones } from "../../values/typed-text.ts";
 
 export const withoutContactData = ({ formerly, ...person }: Person): Person => ({
   ...person,
@@ -11,15 +12,23 @@ export const withoutContactData = ({ formerly, ...person }: Person): Person => (
   }),
 });
 
-/** Whether a unit's phone number is this person's own. */
-const isRepresentedBy = ({ phone, representative }: Organisation, person: Person): boolean =>
-  phone !== undefined && (representative === person.name || phone.replaceAll(" ", "") === person.phone);
-
 /** Returns the same object if the unit has no phone number of this person. */
 export function withoutPhonesOf(unit: Organisation, person: Person): Organisation {
-  const { phone: _phone, ...unlisted } = unit;
-  const next = isRepresentedBy(unit, person) ? unlisted : unit;
+  const next = withoutOwnPhone(unit, person);
   if (unit.joining?.personId !== person.id) return next;
   const { phone, ...joining } = unit.joining;
   return phone === undefined ? next : { ...next, joining: { ...joining, version: joining.version + 1 } };
+}
+
+/** A representative's unit loses all its numbers. Any other loses only the person's own, however it was typed. */
+function withoutOwnPhone(unit: Organisation, person: Person): Organisation {
+  const { phone, ...unlisted } = unit;
+  if (phone === undefined) return unit;
+  if (unit.representative === person.name) return unlisted;
+
+  const numbers = listPhones(phone);
+  const own = listPhones(person.phone ?? "");
+  const others = numbers.filter((number) => !own.includes(number));
+  if (others.length === numbers.length) return unit;
+  return others.length === 0 ? unlisted : { ...unlisted, phone: others.join("; ") };
 }

@@ -294,13 +294,17 @@ describe("erasure", () => {
     expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe(left);
   });
 
-  it("removes a unit's phone that is the person's own, although a sheet wrote it with spaces", async () => {
-    const unit = { ...(await deps.registry.findOrganisation("htx-po-ko")), phone: "0911 222 333" };
+  it.each([
+    ["0911 222 333", undefined],
+    ["+84 911.222.333", undefined],
+    ["0260 3862 123; DĐ: 0911 222 333", "02603862123"],
+  ])("removes the person's own number from a unit's %s", async (phone, left) => {
+    const unit = { ...(await deps.registry.findOrganisation("htx-po-ko")), phone };
     await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
     await deps.registry.savePhone("hoa", "0911222333");
     await endSeatsOf("hoa");
     await erase({ person: "hoa" });
-    expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBeUndefined();
+    expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe(left);
   });
 
   it("removes a refused applicant's phone, but not a waiting one's", async () => {

@@ -1,5 +1,6 @@
 // @module-tag premerge
 import { afterEach, beforeEach, expect, it } from "vitest";
+import * as z from "zod";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { indexPhones } from "#functions/adapters/dynamodb/migrations/registry/index-phones.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
@@ -51,11 +52,27 @@ it.each(["0905000111", "xa@vca.example"])(
   },
 );
 
-it("finds a unit by the first of its own numbers, as the office typed them", async () => {
-  const unit = { ...(await deps.registry.findOrganisation("htx-po-ko"))!, phone: "ĐT: 0260 3862 123; 0905 999 888" };
+async function saveUnitPhone(phone: string): Promise<void> {
+  const unit = { ...(await deps.registry.findOrganisation("htx-po-ko"))!, phone };
   await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
+}
 
-  expect(await search("lan", "02603862123")).toContain("HTX Pô Kô");
+it.each([
+  "ĐT: 0260 3862 123; 0905 999 888",
+  "02603862123 0905999888",
+  "(0260) 3862.123 (máy lẻ 102) - DĐ: +84 905 999 888 (anh Ba)",
+])("finds a unit by both numbers in %s", async (typed) => {
+  await saveUnitPhone(typed);
+
+  for (const phone of ["02603862123", "0905999888"]) expect(await search("lan", phone)).toContain("HTX Pô Kô");
+});
+
+it("keeps no trace of a unit's former number in its row", async () => {
+  await saveUnitPhone("0260 3862 123; 0905 999 888");
+  await saveUnitPhone("0260 3862 123");
+
+  const row = await dynamoWorkTable(localConfig.tables.work).get(z.looseObject({}), keys.organisation("htx-po-ko"));
+  expect(JSON.stringify(row)).not.toContain("0905999888");
 });
 
 it("finds a number from before the index once the upgrade has run", async () => {

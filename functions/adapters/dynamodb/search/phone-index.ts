@@ -1,6 +1,6 @@
 /*
- * A person's number and an applicant's are in `byDue`, and a unit's own in `byHolder`. The keys stand in the row that
- * has the number, so an erasure removes both.
+ * A person's number is in `byDue`. A unit's first is in `byHolder`, and its second in `byDue`. The keys stand in the row
+ * that has the number, so a change or an erasure removes both.
  */
 
 import * as z from "zod";
@@ -17,27 +17,22 @@ const maxRowsPerIndex = 10;
 
 const IndexedRow = z.object({ PK: z.string(), id: z.string() });
 
-/** Of several numbers in one text, the first is indexed. */
-function findPartition(text = ""): string | undefined {
-  const [phone] = listPhones(text);
-  return phone === undefined ? undefined : indexPartitions.ofPhone(phone);
+export function buildPersonPhoneKeys({ id, phone = "" }: Pick<Person, "id" | "phone">) {
+  const [number] = listPhones(phone);
+  return number === undefined ? undefined : { duePK: indexPartitions.ofPhone(number), dueSK: id };
 }
 
-export function buildPersonPhoneKeys({ id, phone }: Pick<Person, "id" | "phone">) {
-  const partition = findPartition(phone);
-  return partition === undefined ? undefined : { duePK: partition, dueSK: id };
-}
-
-/** A pending join request needs `byDue` for the sweep. */
+/** A unit's row has keys for two numbers. Its own come before its applicant's. */
 export function buildUnitPhoneKeys(unit: Organisation) {
-  const { id, phone, joining } = unit;
+  const { id, phone = "", joining } = unit;
   if (!isListedOrganisation(unit)) return {};
 
-  const own = findPartition(phone);
-  const applicants = joining && !isJoinRequestPending(joining) ? findPartition(joining.phone) : undefined;
+  const [first, second] = listPhones(`${phone};${joining?.phone ?? ""}`).map(indexPartitions.ofPhone);
+  // A pending join request needs `byDue` for the sweep.
+  const isDueFree = !joining || !isJoinRequestPending(joining);
   return {
-    ...(own !== undefined && { holderPK: own, holderSK: id }),
-    ...(applicants !== undefined && { duePK: applicants, dueSK: id }),
+    ...(first !== undefined && { holderPK: first, holderSK: id }),
+    ...(second !== undefined && isDueFree && { duePK: second, dueSK: id }),
   };
 }
 
