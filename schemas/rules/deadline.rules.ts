@@ -120,6 +120,16 @@ type SignatureWait = Pick<Decision, "due" | "extensions" | "openedAt" | "reminde
 export const listManualReminders = ({ remindedAt, reminderTimes }: SignatureWait): Instant[] =>
   reminderTimes ?? (remindedAt === undefined ? [] : [remindedAt]);
 
+/** Leaves out the last reminder if only predecessors got it, which its day cannot show on the day of a hand-over. */
+export function listRemindersOfSigners(
+  decision: SignatureWait & Pick<Decision, "remindedIds">,
+  signerIds: readonly string[],
+): Instant[] {
+  const times = listManualReminders(decision);
+  const wentToOthers = decision.remindedIds?.every((id) => !signerIds.includes(id)) === true;
+  return wentToOthers ? times.slice(0, -1) : times;
+}
+
 /**
  * Returns the deadline for a decision's signature. Earlier releases renewed `due` once it had passed, so it counts only
  * up to the original deadline or the last recorded extension.

@@ -135,7 +135,7 @@ async function loadMailStatus(
   );
   const hasFailedMail = unreached.some(({ mail }) => mail !== "waiting");
   const heldSince = findHeldSince(eligible.map(({ role }) => role.from));
-  const signer = { hasSigner: signerIds.length > 0, heldSince, hasFailedMail, isBlocked };
+  const signer = { signerIds, heldSince, hasFailedMail, isBlocked };
   const refusal = findSignerReminderRefusal(decision, signer, now);
   if (refusal !== "enough") return { unreached, reminderRefusal: refusal };
 

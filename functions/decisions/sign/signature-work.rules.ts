@@ -8,7 +8,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { hasHadLastReminder, listManualReminders, signatureDeadline } from "#schemas/rules/deadline.rules.ts";
+import { hasHadLastReminder, listRemindersOfSigners, signatureDeadline } from "#schemas/rules/deadline.rules.ts";
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import {
@@ -87,8 +87,10 @@ export const blockedDecisionWork = (decision: Decision): Obligation<"blockedDeci
 
 export type SignerReminderRefusal = ReminderRefusal | "onHold";
 
-type SignerFacts = Readonly<Record<"hasFailedMail" | "hasSigner" | "isBlocked", boolean>> & {
-  /** The earliest first day of those who may sign. */
+type SignerFacts = Readonly<Record<"hasFailedMail" | "isBlocked", boolean>> & {
+  /** Those who may sign. */
+  readonly signerIds: readonly string[];
+  /** The earliest of their first days. */
   readonly heldSince: LocalDate | undefined;
 };
 
@@ -98,14 +100,14 @@ type SignerFacts = Readonly<Record<"hasFailedMail" | "hasSigner" | "isBlocked", 
  */
 export function findSignerReminderRefusal(
   decision: Decision,
-  { hasSigner, heldSince, hasFailedMail, isBlocked }: SignerFacts,
+  { signerIds, heldSince, hasFailedMail, isBlocked }: SignerFacts,
   now: Instant,
 ): SignerReminderRefusal | undefined {
   if (decision.state !== "waiting") return "changed";
   if (isBlocked) return "onHold";
-  if (!hasSigner) return "unheld";
+  if (signerIds.length === 0) return "unheld";
 
-  const byHand = listManualReminders(decision);
+  const byHand = listRemindersOfSigners(decision, signerIds);
   if (byHand.some((at) => toLocalDate(at) === toLocalDate(now))) return hasFailedMail ? undefined : "before";
 
   const isSpent = hasHadLastReminder(signatureDeadline(decision, now), byHand, now, heldSince);

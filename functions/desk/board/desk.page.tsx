@@ -48,7 +48,7 @@ type Props = HolderListProps & {
   readonly isNamed: boolean;
   /** All of the board's counters, whatever the filter. */
   readonly counts: readonly HeldCount[];
-  /** Today's terms in all roles but the officers'. */
+  /** Today's terms in all roles. Of the officers', only those of late blocs' leaders. */
   readonly terms: readonly PersonRole[];
   /** The cursor of further recorded stalls. */
   readonly nextStalls: string | undefined;

@@ -26,6 +26,7 @@ import type { OperationWarnings } from "./alerts/operation.page.tsx";
 import { listShownBounceIds } from "./alerts/shown-bounces.rules.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
+import { loadLeaderTerms } from "./holders/load-leader-terms.ts";
 import { getBoardScope } from "./desk.rules.ts";
 import { withoutShownInterruptions } from "./holders/holder-rows.rules.ts";
 import { type Board, type BoardFacts, loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
@@ -67,11 +68,12 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
 
   const lateEscalations = lists.escalations.filter(({ isListed }) => isListed);
   // All of these share their batch reads.
-  const [board, otherWork, objections, warnings] = await Promise.all([
+  const [board, otherWork, objections, warnings, leaderTerms] = await Promise.all([
     loadBoard(deps, query, facts, lists),
     loadEscalatedWork(deps, lateEscalations, surroundings),
     loadAnswerableObjections(deps, lists.objections.items, context.judge),
     loadWarnings(deps, lists, now),
+    loadLeaderTerms(deps, counts),
   ]);
   // `name` may also be a nominee's, whom the search finds.
   if (board.rows.length === 0 && filter.name.trim() !== "")
@@ -83,7 +85,7 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
     ...board,
     now,
     counts,
-    terms: surroundings.seats,
+    terms: [...surroundings.seats, ...leaderTerms],
     filter,
     seasons: surroundings.seasons,
     sessions: lists.sessions,

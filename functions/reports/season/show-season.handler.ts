@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { countHoldersToRemind } from "#functions/desk/board/holders/holder-reminder.rules.ts";
+import { loadLeaderTerms } from "#functions/desk/board/holders/load-leader-terms.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
@@ -130,7 +131,9 @@ async function showOneSeason(
   ]);
 
   const isAnyLate = findDeskSeat(viewer) !== undefined && counts.some(({ isLate }) => isLate);
-  const terms = isAnyLate ? await deps.registry.listNonOfficerSeats(toLocalDate(now)) : [];
+  const terms = isAnyLate
+    ? (await Promise.all([deps.registry.listNonOfficerSeats(toLocalDate(now)), loadLeaderTerms(deps, allCounts)])).flat()
+    : [];
   const mayRemind = isAnyLate && countHoldersToRemind(counts, terms, now) > 0;
   const { remind } = progressMessages[pageContext.language].buttons;
   const view = await loadSeasonView(deps, request, season, {

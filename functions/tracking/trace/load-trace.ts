@@ -16,7 +16,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { listManualReminders, selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
+import { listRemindersOfSigners, selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
@@ -117,12 +117,15 @@ async function loadDeskRecords(deps: TraceDeps, nomination: Nomination, now: Ins
 
 /** Finds the desk's last reminder of this step to its present holders. One to sign is recorded on the decision. */
 function findLastReminder(
-  { nomination, turn, work, decision, heldSince }: Wait,
+  { nomination, turn, work, decision, eligible, heldSince }: Wait,
   { events }: NominationStatus,
   holderMails: readonly HolderMails[],
 ): Instant | undefined {
   if (turn?.interruption) return undefined;
-  if (work?.kind === "sign" && decision) return selectRemindersSince(listManualReminders(decision), heldSince).at(-1);
+  if (work?.kind === "sign" && decision) {
+    const signerIds = eligible.map(({ id }) => id);
+    return selectRemindersSince(listRemindersOfSigners(decision, signerIds), heldSince).at(-1);
+  }
 
   const [first] = selectRemindersSince(nomination.wait?.remindedAt, heldSince);
   const last = events.findLast(({ kind, at }) => kind === "reminded" && first !== undefined && at >= first)?.at;

@@ -178,7 +178,7 @@ function offerStageReminder({ wait, stall, queueHead, returnTo, now }: HelpFacts
 
 function listSignatureSteps({ wait, stall, now }: HelpFacts, decision: Decision): HelpAction[] {
   const signer = {
-    hasSigner: wait.eligible.length > 0,
+    signerIds: wait.eligible.map(({ id }) => id),
     heldSince: wait.heldSince,
     hasFailedMail: wait.unreached.some(({ mail }) => mail !== "waiting"),
     // This nomination is not on hold, and the other awardees are not read here. The handler checks them all.

@@ -150,6 +150,24 @@ it("lets the desk remind a new chairman", async () => {
   expect((await remindSigner(deps, { ...request, form })).headers?.["location"]).toContain("said=reminded");
 });
 
+it("lets the desk remind a new chairman once on the day on which it reminded her predecessor", async () => {
+  const params = { id: anId("d", 1) };
+  await deps.waitAt(1, "decision", { decisionId: params.id });
+  await deps.awaitSignature(1);
+  setDay("10-11");
+  const remind = async () => {
+    const form = new URLSearchParams({ form: String((await deps.decisions.find(params.id))?.version) });
+    const reply = await remindSigner(deps, aSignedInRequest(signedInAs("desk"), { params, form }));
+    return reply.headers?.["location"]?.split("said=")[1];
+  };
+  await remind();
+
+  await replaceHolder(signingSeat);
+
+  expect((await openTrace()).text).not.toContain("Đã nhắc riêng");
+  expect([await remind(), await remind()]).toEqual(["reminded", "before"]);
+});
+
 describe("the trace", () => {
   it("leads an administrator to the hand-over, and tells the desk who can make it", async () => {
     await deps.waitAt(1, "province-review");

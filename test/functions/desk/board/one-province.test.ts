@@ -9,11 +9,13 @@ import { downloadDesk } from "#functions/desk/board/download-desk.handler.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { appointPerson } from "#functions/registry/seats/appoint/appoint-person.handler.ts";
+import { handOverSeat } from "#functions/registry/seats/hand-over/hand-over-seat.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { aPerson } from "#test/support/a-person.ts";
 import { aNominationAtDispatch, aProvincialSeason, provincialRegistry } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
 import { listBoardNominees, openBoardPages } from "#test/support/board-pages.ts";
@@ -155,4 +157,18 @@ it("places a dossier that waits for the administrator in the province, not at th
   const inProvince = { organisation: konTumAlliance.name };
   expect(readTraceTurn(parse(page.html))).toMatchObject(inProvince);
   expect(readDownloadTurn(new TextDecoder().decode(body as Uint8Array), "22-0005")).toMatchObject(inProvince);
+});
+
+it("counts a bloc leader's successor among those whom it offers to remind", async () => {
+  const due = "2022-11-04T16:59:59.999Z";
+  await store(5, { ...called("HTX Sửa Muộn"), state: "returned", current: 0, holder: unit, due });
+  deps.setNow("2022-11-07T03:00:00.000Z");
+  const offersReminder = async () => (await openBoard()).html.includes('href="/desk/remind');
+  expect(await offersReminder()).toBe(false);
+
+  const [holding] = await deps.registry.listSeatHolders(unit, "2022-11-07");
+  const by = { actor: { kind: "system" }, givenBy: [], occasion: "1", signsAs: undefined } as const;
+  await handOverSeat(deps, { holding: holding!, next: aPerson("moi"), ...by });
+
+  expect(await offersReminder()).toBe(true);
 });
