@@ -1,4 +1,5 @@
 import { mayReadNomination } from "#functions/nominations/dossier/find-nomination.ts";
+import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
@@ -21,23 +22,26 @@ export async function loadOwnAwardeeIds(
   return ids;
 }
 
-/** Looks only among the awardees of the viewer's own units and provinces. */
+/** Looks only among the awardees of the viewer's own units and provinces, and of their predecessors. */
 export async function listReadableAwardeeIds(
   deps: AwardeeDeps,
   viewer: Viewer,
   decisionId: Id | undefined,
 ): Promise<Id[]> {
   const seatIds = viewer.seats.map(({ organisationId }) => organisationId);
-  const [decision, alliances] = await Promise.all([
+  const officerUnitIds = viewer.seats.flatMap(({ role, organisationId }) => (role === "officer" ? organisationId : []));
+  const [decision, alliances, units] = await Promise.all([
     decisionId === undefined ? undefined : deps.decisions.find(decisionId),
     deps.registry.listAlliances(),
+    loadLineages(deps, officerUnitIds),
   ]);
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
   const provinces = seatIds.flatMap((id) => organisationLineage(id, alliancesById)).map(({ province }) => province);
+  const unitIds = [...seatIds, ...units.keys()];
   // Narrowed first, so that a national list costs only the reads of one province.
   const candidates = await deps.nominations.findMany(
     (decision?.awardees ?? [])
-      .filter(({ nominee, province }) => seatIds.includes(nominee.organisationId) || provinces.includes(province))
+      .filter(({ nominee, province }) => unitIds.includes(nominee.organisationId) || provinces.includes(province))
       .map(({ nominationId }) => nominationId),
   );
   const ids: Id[] = [];

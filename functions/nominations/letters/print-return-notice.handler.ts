@@ -12,7 +12,9 @@ import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
 import { buildReturnNotice } from "./return-notice.rules.ts";
 
@@ -42,10 +44,10 @@ async function loadReturnNotice(
   if (!stages) return undefined;
 
   const { returned, revision, answeredAt } = stages;
-  const { seasonId, ownerId, clusterId } = nomination;
+  const { seasonId, clusterId } = nomination;
   const [season, owner, alliance, reviewedVersion, reviewer] = await Promise.all([
     registry.findSeason(seasonId),
-    registry.findOrganisation(ownerId),
+    loadOwnerAt(registry, nomination, answeredAt),
     registry.findOrganisation(getIssuingAllianceId(nomination, returned)),
     loadVersionAt(nominations, nomination, answeredAt),
     loadReviewerName(registry, returned),
@@ -64,6 +66,16 @@ async function loadReturnNotice(
     reviewedVersion,
     reviewer,
   });
+}
+
+/** A notice stays addressed to the unit that got it, although a successor may have taken the dossier since. */
+async function loadOwnerAt(registry: Registry, { ownerId, nominee }: Nomination, at: Instant) {
+  const [owner, unit] = await Promise.all([
+    registry.findOrganisation(ownerId),
+    registry.findOrganisation(nominee.organisationId),
+  ]);
+  const wasMergedLater = unit?.mergedInto !== undefined && !hasUnitEnded(unit, toLocalDate(at));
+  return wasMergedLater ? unit : owner;
 }
 
 /** Finds the revision at `stageSeq`, and the stage before it, whose answer returned the dossier. */

@@ -4,11 +4,16 @@ import { getStageRule } from "../../catalogue/stages.ts";
 import type { Nomination } from "../../nominations/nomination.ts";
 import type { Cluster, Seat, Season } from "../../registry/registry.ts";
 
-type Placed = Pick<Nomination, "allianceId"> & Partial<Pick<Nomination, "ownerId">>;
+type Placed = Pick<Nomination, "allianceId"> & Partial<Pick<Nomination, "nominee" | "ownerId">>;
 
 /** Returns who competes for a nomination: its unit in a bloc, and its alliance in a cluster. */
-export const competitorIn = (cluster: Pick<Cluster, "allianceId">, nomination: Placed): string =>
-  (cluster.allianceId === undefined ? undefined : nomination.ownerId) ?? nomination.allianceId;
+export function competitorIn(cluster: Pick<Cluster, "allianceId">, nomination: Placed): string {
+  const { allianceId, ownerId = allianceId, nominee } = nomination;
+  if (cluster.allianceId === undefined || ownerId === allianceId) return allianceId;
+
+  // A dossier that passed to a unit's successor stays in the bloc in which the unit competed and was scored.
+  return nominee?.organisationId ?? ownerId;
+}
 
 export const competesIn = (cluster: Cluster, nomination: Placed): boolean =>
   cluster.members.includes(competitorIn(cluster, nomination));

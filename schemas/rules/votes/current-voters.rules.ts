@@ -27,6 +27,8 @@ export const withCurrentHolders = (session: Session): Session => ({
   }),
 });
 
+type VotingUnit = Pick<Organisation, "id" | "province"> & Partial<Pick<Organisation, "predecessors">>;
+
 type Named = Pick<Voter, "name" | "personId">;
 
 /** Whether a person is a candidate or wrote its dossier. A name also finds their other accounts. */
@@ -44,7 +46,7 @@ export const isRecusedByName = (
  */
 export function findRecusals(
   person: Named,
-  ownOrganisations: readonly Pick<Organisation, "id" | "province">[],
+  ownOrganisations: readonly VotingUnit[],
   nominees: readonly Candidate[],
   { allianceId }: Pick<Session, "allianceId"> = {},
 ): string[] {
@@ -55,14 +57,16 @@ export function findRecusals(
 }
 
 /**
- * Whether a nominee comes from an organisation or its province. The national alliance counts as neither, since the whole
- * council belongs to it. Nor does any province in a bloc, whose members all share one.
+ * Whether a nominee comes from an organisation, from one that merges into it, or from its province. The national alliance
+ * counts as none, since the whole council belongs to it. Nor does any province in a bloc, whose members all share one.
  */
 export function isOwnNominee(
-  unit: Pick<Organisation, "id" | "province">,
+  unit: VotingUnit,
   { organisationId, province }: Pick<Candidate, "organisationId" | "province">,
   { allianceId }: Pick<Session, "allianceId">,
 ): boolean {
   if (unit.id === nationalAllianceId || organisationId === nationalAllianceId) return false;
-  return unit.id === organisationId || (allianceId === undefined && unit.province === province);
+
+  const isOfUnit = [unit.id, ...(unit.predecessors ?? [])].includes(organisationId);
+  return isOfUnit || (allianceId === undefined && unit.province === province);
 }

@@ -1,11 +1,14 @@
 // @module-tag premerge
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { moveEndedUnits } from "#functions/adapters/dynamodb/migrations/registry/move-ended-units.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { verifyNominations } from "#functions/audit/verify/verify-nominations.ts";
+import { loadOwnAwardeeIds } from "#functions/decisions/awardees/own-awardees.ts";
+import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.handler.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
@@ -13,6 +16,7 @@ import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aPerson, aTerm } from "#test/support/a-person.ts";
@@ -125,6 +129,38 @@ describe("a dossier that its unit submitted on its last day", () => {
     const [seat] = (await seatChangeDriver(deps).viewer("moi")).seats;
     const result = await submitDossier(deps, { nominationId: id, seat: seat!, seenVersion: version });
     expect(result.outcome).toBe("submitted");
+  });
+
+  describe("that has passed to a successor", () => {
+    beforeEach(async () => {
+      await editUnit("htx-po-ko", { ...lastDay, heir: names["htx-moi"] });
+      await deps.nominate(1);
+      await returnDossier();
+      await sweepOn("10-11");
+    });
+
+    it("keeps the addressee of its return's notice", async () => {
+      const draw = vi.spyOn(deps, "drawLetter");
+
+      await printReturnNotice(deps, { viewer: await seatChangeDriver(deps).viewer("moi"), params: { id, visit: "2" } });
+
+      expect(JSON.stringify(draw.mock.calls)).toContain("Đề nghị HTX Pô Kô bổ sung");
+    });
+
+    it("competes in its own bloc, and not in the successor's", async () => {
+      const bloc = { name: "Khối", year: 2022, allianceId: "lm-kon-tum" };
+      const blocs = ["htx-moi", "htx-po-ko"].map((leader) => ({ ...bloc, id: leader, leader, members: [leader] }));
+
+      expect(clusterSeat(blocs, await deps.nomination(1)).clusterId).toBe("htx-po-ko");
+    });
+
+    it("is among the awardees whose certificates the successor's officer prints", async () => {
+      const { award, nominee, province, seasonId } = await deps.nomination(1);
+      const awardees = [{ nominationId: id, nominee, organisationName: names["htx-po-ko"], province }];
+      await startDecision(deps, { id: anId("d", 1), seasonId, award, awardees });
+
+      expect(await loadOwnAwardeeIds(deps, await seatChangeDriver(deps).viewer("moi"), anId("d", 1))).toEqual([id]);
+    });
   });
 
   it("blocks only a change of the unit's last day", async () => {

@@ -47,6 +47,11 @@ describe("Blocs: a unit is recused only from its own nominees", () => {
     const recusals = findRecusals(lan, [{ id, province: "Kon Tum" }], list, { allianceId: "lm-kon-tum" });
     expect(recusals.map(toNumber)).toEqual(expected);
   });
+
+  it("counts those of a unit that it takes over as its own", () => {
+    const successor = { id: "htx-khac", province: "Kon Tum", predecessors: ["htx-po-ko"] };
+    expect(findRecusals(lan, [successor], list, { allianceId: "lm-kon-tum" }).map(toNumber)).toEqual([1]);
+  });
 });
 
 describe("During a session: a successor takes the seat, with her own recusals", () => {
