@@ -40,7 +40,7 @@ export async function awaitRevision(
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
   if (unit && hasUnitEnded(unit, toLocalDate(deps.clock.now()))) return { parked: true };
 
-  const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail(facts, input.visit));
+  const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail({ ...facts, unit }, input.visit));
   if (isEarlyTimeout(nomination, stage, deps.clock.now())) {
     if (!isHolderExcused(nomination)) await sendLostNotice(deps, mails);
     return { parked: true };

@@ -1,7 +1,7 @@
 import { FileRefusalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
 import { findDossierGaps, isOpenPoint } from "#functions/nominations/dossier/checklist.rules.ts";
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
-import { findLapseDay, listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
+import { describeLastChance, nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -19,9 +19,9 @@ import { DueDate, TraceSection } from "./trace/trace.page.tsx";
 /** The status of a returned dossier. Its unit reads the reasons, then one button, then the deadline. */
 export function ReturnedStatus(view: NominationView) {
   const { language } = usePageContext();
-  const { nomination, trace, is } = view;
+  const { nomination, owner, trace, is } = view;
   const messages = nominationMessages[language];
-  const lapseDay = findLapseDay(nomination);
+  const lastChance = describeLastChance(nomination, owner, language);
   return (
     <>
       {(!is.owner || is.desk) && <TraceSection {...view} />}
@@ -30,7 +30,7 @@ export function ReturnedStatus(view: NominationView) {
         {hasQuestionToAnswer(view) && <OpenQuestions {...view} />}
         {is.owner && <RefusedFiles {...view} />}
         {is.owner && <CorrectionButton {...view} />}
-        {lapseDay && <p class="facts">{messages.lapsesAfter(formatLongDate(lapseDay, language))}</p>}
+        {lastChance && <p class="facts">{lastChance}</p>}
         {is.owner ? (
           <details>
             <summary>{messages.whoReturned}</summary>

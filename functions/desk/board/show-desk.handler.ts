@@ -26,10 +26,10 @@ import type { OperationWarnings } from "./alerts/operation.page.tsx";
 import { listShownBounceIds } from "./alerts/shown-bounces.rules.ts";
 import { isFiltered, parseDeskFilter } from "./desk-filter.rules.ts";
 import { DeskPage, type DeskNotice, deskNotices } from "./desk.page.tsx";
-import { loadLeaderTerms } from "./holders/load-leader-terms.ts";
 import { getBoardScope } from "./desk.rules.ts";
 import { withoutShownInterruptions } from "./holders/holder-rows.rules.ts";
 import { type Board, type BoardFacts, loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
+import { loadLeaderTerms } from "./holders/load-leader-terms.ts";
 import { namesWholeBoard } from "./named/named-dossiers.rules.ts";
 
 const decisionsPerPage = 25;

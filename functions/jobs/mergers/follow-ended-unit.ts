@@ -54,7 +54,9 @@ async function passToSuccessor(
   const { after, event, stage: moved } = applyReassignment({ ...before, ownerId: successor.id }, stage, seat, by);
 
   const [requests, notices] = await Promise.all([
-    buildMailsForRevisers(deps, after, (context) => returnedMail(context, before.visit, by.reason)),
+    buildMailsForRevisers(deps, after, (context) =>
+      returnedMail({ ...context, unit: successor }, before.visit, by.reason),
+    ),
     buildMailsForOfficers(deps, before, (context) => dossierPassedMail(context, successor)),
   ]);
   const askedIds = requests.map(({ to }) => to.personId);

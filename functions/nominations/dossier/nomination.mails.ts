@@ -13,15 +13,15 @@ import { isVoteStage, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Mail, MailKind } from "#schemas/messaging/mail.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Person, Season } from "#schemas/registry/registry.ts";
+import type { Organisation, Person, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { getStageTitles, isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
-import { nominationMessages } from "./nomination.messages.ts";
-import { findLapseDay, listReturnRequests } from "./return.rules.ts";
+import { describeLastChance } from "./nomination.messages.ts";
+import { listReturnRequests } from "./return.rules.ts";
 
 /** The data that every email about a nomination is built from. */
 export type NominationMailContext = {
@@ -215,14 +215,18 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
   ]);
 
 /** Builds the email that lists what an officer must correct in a returned dossier. */
-export function returnedMail(context: NominationMailContext, stageSeq: number, merger?: string): Mail {
-  const { nomination } = context;
+export function returnedMail(
+  context: NominationMailContext & { readonly unit?: Organisation | undefined },
+  stageSeq: number,
+  merger?: string,
+): Mail {
+  const { nomination, unit } = context;
   const { ofWhole, ofParts } = listReturnRequests(nomination);
   const reasons = abridgeReasons([
     ...ofWhole,
     ...ofParts.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
   ]);
-  const lapseDay = findLapseDay(nomination);
+  const lastChance = describeLastChance(nomination, unit, "vi");
   return buildNominationMail(
     context,
     "returned",
@@ -243,7 +247,7 @@ export function returnedMail(context: NominationMailContext, stageSeq: number, m
       nominationPageButton(context, "Mở hồ sơ để bổ sung"),
       { kind: "rows", rows: [buildReferenceRow(context)] },
       smallPrint("Thông báo trả hồ sơ (PDF, in được) có ở trang của hồ sơ."),
-      ...(lapseDay ? [paragraph(nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi")))] : []),
+      ...(lastChance === undefined ? [] : [paragraph(lastChance)]),
     ],
   );
 }

@@ -3,10 +3,11 @@ import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { maxReminders } from "#schemas/catalogue/reminder-policy.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
-import type { Season } from "#schemas/registry/registry.ts";
+import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
-import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
-import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { hasEndedWithUnit, hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
+import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { findLapseDay } from "./return.rules.ts";
 import { formatProposalOutcome } from "./submission-facts.messages.ts";
 
 /** Messages for a nomination's page: its status, its holder and the next step. */
@@ -24,6 +25,8 @@ export const nominationMessages = defineMessages({
     },
     endedWithUnit: "Đề nghị đã kết thúc vì đơn vị ngừng hoạt động",
     lapsesAfter: (day: string) => `Nếu đến hết ${day} vẫn chưa nộp lại, đề nghị hết hạn và không được xét tiếp.`,
+    unitEndsAfter: (day: string, hasSuccessor: boolean) =>
+      `Theo danh bạ, đơn vị chỉ hoạt động đến hết ${day}. Nếu đến lúc đó vẫn chưa nộp lại, ${hasSuccessor ? "đơn vị nhận sáp nhập làm tiếp hồ sơ" : "đề nghị kết thúc"}.`,
     lapse: {
       byUnit: "Hồ sơ được trả lại để bổ sung, nhưng không được nộp lại kịp, nên không được xét tiếp.",
       byOthers: "Nơi xét quá hạn lâu mà chưa có kết quả, nên hồ sơ không được xét tiếp. Việc này không do đơn vị.",
@@ -179,6 +182,8 @@ export const nominationMessages = defineMessages({
     },
     endedWithUnit: "The nomination ended with its unit",
     lapsesAfter: (day) => `Unless it is submitted again by the end of ${day}, the nomination lapses.`,
+    unitEndsAfter: (day, hasSuccessor) =>
+      `According to the registry, the unit’s last day is ${day}. Unless the dossier is submitted again by then, ${hasSuccessor ? "its successor takes it over" : "the nomination ends"}.`,
     lapse: {
       byUnit: "The dossier was returned, and was not submitted again in time.",
       byOthers: "Those who had to consider it gave no result in time. The unit did not cause this.",
@@ -387,4 +392,19 @@ export function describeLapse(
 
   const cause = nomination.returnReasons.length > 0 ? byUnit : byOthers;
   return closes !== undefined && toLocalDate(now) <= closes ? `${cause} ${again}` : cause;
+}
+
+/** Says what becomes of a returned dossier that is not resubmitted. Its unit may end before it would lapse. */
+export function describeLastChance(
+  nomination: ListedNomination,
+  unit: Organisation | undefined,
+  language: Language,
+): string | undefined {
+  const { lapsesAfter, unitEndsAfter } = nominationMessages[language];
+  const lapseDay = findLapseDay(nomination);
+  if (lapseDay === undefined) return undefined;
+
+  return unit?.until !== undefined && hasUnitEnded(unit, lapseDay)
+    ? unitEndsAfter(formatLongDate(unit.until, language), unit.mergedInto !== undefined)
+    : lapsesAfter(formatLongDate(lapseDay, language));
 }

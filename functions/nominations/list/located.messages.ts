@@ -4,7 +4,7 @@ export const locatedMessages = defineMessages({
   vi: {
     columns: { dossier: "Hồ sơ", place: "Đang ở", due: "Hạn" },
     title: "Hồ sơ của đơn vị",
-    none: "Đơn vị chưa lập hồ sơ nào.",
+    none: "Đơn vị không có hồ sơ nào.",
     older: "Xem các hồ sơ cũ hơn",
     draft: "Chưa nộp",
     returned: "Chờ bổ sung",
@@ -19,7 +19,7 @@ export const locatedMessages = defineMessages({
   en: {
     columns: { dossier: "Dossier", place: "Where it is", due: "Due" },
     title: "The unit’s dossiers",
-    none: "The unit has no dossier yet.",
+    none: "The unit has no dossiers.",
     older: "See older dossiers",
     draft: "Not submitted yet",
     returned: "Returned",

@@ -14,7 +14,7 @@ const openFacts: ReadonlySet<string> = new Set<keyof NominationEvent["facts"]>(
       ["stage", "organisation", "due", "version", "score", "number", "name", "formerName", "askedIn"],
       ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
       ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
-      ["onPaper", "papersCameBy", "formerWriter", "reply", "formerLine", "line"],
+      ["onPaper", "papersCameBy", "formerWriter", "reply", "formerLine", "line", "revision"],
     ] as const
   ).flat(),
 );
@@ -45,6 +45,8 @@ export function buildExportedHistory(
   const isOpen = (event: NominationEvent, fact: string): boolean => {
     const { kind, number, actor } = event;
     if (fact === "question" || fact === "answer") return /^(?:question|office)-/u.test(kind);
+    // A lapse has a reason only if its unit has ended.
+    if (fact === "reason" && kind === "lapsed") return true;
     // What a person gives as a reason after a hold may repeat its ground. No person words a vote's or a meeting's.
     const isGenerated = actor.kind === "body" || findMeetingStep(event) !== undefined;
     if (fact === "reason") return kindsWithOpenReason.has(kind) && (number < firstHold || isGenerated);

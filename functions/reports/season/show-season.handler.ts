@@ -132,7 +132,9 @@ async function showOneSeason(
 
   const isAnyLate = findDeskSeat(viewer) !== undefined && counts.some(({ isLate }) => isLate);
   const terms = isAnyLate
-    ? (await Promise.all([deps.registry.listNonOfficerSeats(toLocalDate(now)), loadLeaderTerms(deps, allCounts)])).flat()
+    ? (
+        await Promise.all([deps.registry.listNonOfficerSeats(toLocalDate(now)), loadLeaderTerms(deps, allCounts)])
+      ).flat()
     : [];
   const mayRemind = isAnyLate && countHoldersToRemind(counts, terms, now) > 0;
   const { remind } = progressMessages[pageContext.language].buttons;

@@ -97,6 +97,19 @@ describe("a dossier that its unit submitted on its last day", () => {
     }
   });
 
+  it("is not promised more time than its unit has left", async () => {
+    await editUnit("htx-po-ko", lastDay);
+    await deps.nominate(1);
+
+    await returnDossier();
+
+    const page = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
+    for (const text of [page.text, listMailsTo("hoa").at(-1)?.text])
+      expect(text).toContain(
+        "chỉ hoạt động đến hết thứ Hai, 10/10/2022. Nếu đến lúc đó vẫn chưa nộp lại, đề nghị kết thúc.",
+      );
+  });
+
   it("stays with its unit through that day, and goes on if it is not returned", async () => {
     await editUnit("htx-po-ko", lastDay);
     await deps.nominate(1);

@@ -15,7 +15,9 @@ export async function loadLeaderTerms(
   const now = clock.now();
   const ofLeaders = counts.filter(({ seat }) => seat?.role === "officer");
   const reminders = planLateReminders(ofLeaders, () => undefined, now);
-  const unitIds = new Set(ofLeaders.filter(({ holder }) => reminders.get(holder)?.refusal).map(({ placeId }) => placeId));
+  const unitIds = new Set(
+    ofLeaders.filter(({ holder }) => reminders.get(holder)?.refusal).map(({ placeId }) => placeId),
+  );
 
   const terms = await Promise.all([...unitIds].map((id) => registry.listSeatsByOrganisation(id)));
   return terms.flat().filter((term) => term.role === "officer" && isInForce(term, toLocalDate(now)));

@@ -35,6 +35,17 @@ it("keeps a refusal's reason, and a question with its answer", () => {
   expect(history).toMatch(/Lê Thị Bàn.*MỘT.*HAI.*BA/u);
 });
 
+it("names neither a deadline nor an appraisal for the returned dossier of a unit that has ended", () => {
+  const stage = "province-review";
+  const history = describeHistory([
+    ["submitted"],
+    ["reassigned", { stage, revision: "yes" }],
+    ["objected"],
+    ["lapsed", { stage, reason: "Đơn vị đã ngừng hoạt động" }],
+  ]);
+  expect(history).toMatch(/Chuyển nơi khác xử lý.*Không được xét tiếp.*Đơn vị đã ngừng hoạt động/u);
+});
+
 it.each<[string, Step[]]>([
   ["a refusal's reason after a freeze", [["frozen"], ["unfrozen"], ["rejected", { reason: "SECRET" }]]],
   ["a refusal's reason after an objection", [["objected"], ["rejected", { reason: "SECRET" }]]],
