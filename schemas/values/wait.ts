@@ -57,7 +57,7 @@ export const WaitHistory = z.object({
   isShareOutOfReach: z.literal(true).optional(),
   /** When the sweep found no place left for a returned dossier. Unlike `voteObstacle`, it lets nobody refuse it. */
   noPlaceSince: Instant.optional(),
-  /** The meeting's record that was sent back with it. Read it through `findReturnedMeetingId`. */
+  /** The meeting's record that was sent back with it. A ballot on it, or a resend without it, removes this. */
   returnedMeetingId: Id.optional(),
   /** The council's day that the deadline follows, and the deadline that the vote would have without it. */
   council: z.object({ day: LocalDate, ownDue: Instant }).optional(),
@@ -102,10 +102,4 @@ export function hasResumedSinceVote(wait: Pick<WaitHistory, "extensions"> | unde
 export function findUndecidedSince(wait: Pick<WaitHistory, "extensions"> | undefined): Instant | undefined {
   if (hasResumedSinceVote(wait)) return undefined;
   return wait?.extensions?.findLast(({ reason }) => reason === "vote-undecided")?.at;
-}
-
-/** The record that the leader has to correct. After a ballot or a hold, the nomination may no longer be part of it. */
-export function findReturnedMeetingId({ returnedMeetingId, extensions = [] }: WaitHistory = {}): Id | undefined {
-  const last = extensions.findLast(({ reason }) => reason !== "intake" && reason !== "day-off");
-  return last?.reason === "reassigned" ? returnedMeetingId : undefined;
 }

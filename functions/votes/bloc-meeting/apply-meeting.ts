@@ -23,6 +23,7 @@ import { countEntry } from "./conference.rules.ts";
 import { type BlocInSeason, loadBlocInSeason } from "./meeting-context.ts";
 import { hashMeeting } from "./meeting-hash.rules.ts";
 import { formatMeetingReason } from "./meeting-step.rules.ts";
+import { unlinkLeftOutNominees } from "./returned-record.ts";
 
 type ApplyDeps = Pick<
   Deps,
@@ -58,6 +59,7 @@ export async function applyMeeting(
       ? recordResult(deps, meeting, { bloc, hash }, entry)
       : moveNomination(deps, meeting, { season, bloc, holder, authors }, entry),
   );
+  await unlinkLeftOutNominees(deps, meeting);
 
   const facts = { meeting, bloc, publicUrl: deps.publicUrl };
   const organisers = await loadPeopleWho(deps, meeting.authorIds, (one) => findOrganiserSeat(one, bloc) !== undefined);

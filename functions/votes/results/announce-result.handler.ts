@@ -17,6 +17,7 @@ import { extendedDueDate } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { notifyDeferredNominations } from "../session/open/notify-deferred.ts";
 import { buildAnnouncement, isResultOfSession, toBlocResult } from "./announcement.rules.ts";
+import { unlinkBallotNominees } from "../bloc-meeting/returned-record.ts";
 import { extendWaitingNominations } from "./extend-waiting.ts";
 import { notifyCancellation, notifyResult } from "./notify-voters.ts";
 import { finalResults } from "./results.rules.ts";
@@ -51,6 +52,7 @@ export async function announceResult(
   const counted = await deps.sessions.find(sessionId);
   if (!counted) throw new NotFound(`Session ${sessionId} was not found`);
 
+  await unlinkBallotNominees(deps, counted);
   if (counted.state === "cancelled") {
     await extendWaitingNominations(deps, counted);
     await notifyCancellation(deps, counted);

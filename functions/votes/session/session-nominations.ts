@@ -10,7 +10,6 @@ import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { competesIn, hasGroupVotes, sharesYearPlaces } from "#schemas/rules/registry/cluster.rules.ts";
 import { roundCandidates, isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { findReturnedMeetingId } from "#schemas/values/wait.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Candidate, Session, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import { blocVoteMessages } from "./bloc-votes.messages.ts";
@@ -128,7 +127,7 @@ export async function peekAtQueue(
   const queued = await nominations.listByStage(id, stage, { clusterId: body.cluster.id, limit: 1 });
   const [first] = queued.items;
   if (first)
-    return { isWaiting: true, meetingId: first.blocMeeting?.id, returnedMeetingId: findReturnedMeetingId(first.wait) };
+    return { isWaiting: true, meetingId: first.blocMeeting?.id, returnedMeetingId: first.wait?.returnedMeetingId };
 
   // Dossiers that have no cluster yet share one queue, so this cluster's can be anywhere in it.
   const limit = maxNomineesPerSession.cluster;

@@ -224,6 +224,32 @@ describe("the history of a record that was sent, and sent back", () => {
     expect(parsePage(await recordMeeting(deps, request(leader))).text).toContain("Sai ngày họp");
   });
 
+  it("is still that task after a hold", async () => {
+    for (const number of [1, 2]) await freezeAsDesk(deps, anId("n", number));
+    for (const number of [1, 2]) await unfreezeAsDesk(deps, anId("n", number));
+    expect(await tasksOf(leader)).toEqual(["returnedMeeting"]);
+  });
+
+  it("is no task of a nominee who was on hold when it was sent again", async () => {
+    await freezeAsDesk(deps, anId("n", 2));
+    await record(["1:4"]);
+    await act(leader, "send");
+    await unfreezeAsDesk(deps, anId("n", 2));
+    expect(await tasksOf(leader)).toEqual(["clusterSession"]);
+  });
+
+  it.each([
+    [0, "returnedMeeting"],
+    [1, "clusterSession"],
+  ])("after a ballot that was cancelled with %i votes, is the task %s", async (votes, kind) => {
+    await deps.open(1);
+    await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "token" });
+    if (votes > 0) await deps.cast("an-dak-lak", agreeTo(1, 2));
+    await cancelSessionRoute(deps, request("desk", new URLSearchParams({ reason: "Mở nhầm" }), anId("s", 1)));
+    await deps.steps.announce({ sessionId: anId("s", 1) });
+    expect(await tasksOf(leader)).toEqual([kind]);
+  });
+
   it("gives the leader her time after intake again", async () => {
     const { due, since } = (await deps.nominations.find(nominationId))!;
     expect(due).toBe(clusterVoteDue((await deps.registry.findSeason("nam-2022"))!, since));

@@ -14,7 +14,7 @@ import { endOfIntake, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { endOfDay, isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { findReturnedMeetingId, findUndecidedSince } from "#schemas/values/wait.ts";
+import { findUndecidedSince } from "#schemas/values/wait.ts";
 import { type WaitReason, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { mayConfirmMeeting } from "../../bloc-meeting/confirmer.rules.ts";
@@ -172,7 +172,7 @@ function clusterVoteTask(waiting: WaitingDossier, now: Instant): OpeningTask {
 
 /** The meeting has been held, so its record does not wait for intake. The return was emailed at once. */
 function returnedMeetingTask(opening: OpeningTask, { nomination, vote }: WaitingDossier): OpeningTask | undefined {
-  const id = findReturnedMeetingId(nomination.wait);
+  const id = nomination.wait?.returnedMeetingId;
   if (id === undefined || !vote.cluster || opening.blockedBy) return undefined;
   const record = linkTo(routes.meeting(id), vote.cluster.name);
   // A silent leader's work still passes on, as the opening of a vote.
