@@ -6,6 +6,8 @@ import { listWaitingDossiers } from "#functions/votes/bloc-meeting/dossiers/list
 import { showWaitingDossier } from "#functions/votes/bloc-meeting/dossiers/show-waiting-dossier.handler.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { addDays, endOfDay } from "#schemas/values/dates.ts";
+import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { listWhoLearns } from "#test/support/ask-as-everybody.ts";
@@ -82,6 +84,24 @@ describe("a bloc's waiting dossier", () => {
     const { deps, open } = await nominate();
     await deps.nominate(3);
     expect([(await open("lan")).status, (await open("can-bo-3")).status]).toEqual([200, 200]);
+  });
+
+  it("opens on the day after the season's last, except to a unit whose papers the office is typing", async () => {
+    const { deps, open } = await nominate();
+    const draft = (unit: number, overrides: Partial<Nomination> = {}) => {
+      const own = { id: anId("n", unit), ownerId: `mau-${unit}`, seasonId: blocSeason.id };
+      const after = aDraft({ ...own, award: "FLAG_PROVINCE", createdAt: deps.clock.now(), ...overrides });
+      return deps.nominations.save({ after, events: [] });
+    };
+    await draft(3);
+    await draft(4, { writing: { personId: "lan", checked: {} } });
+
+    deps.setNow(endOfDay(blocSeason.closes));
+    await expect(open("can-bo-1")).rejects.toThrow(NotFound);
+
+    deps.setNow(endOfDay(addDays(blocSeason.closes, 1)));
+    expect([(await open("can-bo-1")).status, (await open("can-bo-3")).status]).toEqual([200, 200]);
+    await expect(open("can-bo-4")).rejects.toThrow(NotFound);
   });
 
   it("opens to every member after intake, but not to one whose dossier is returned, nor to outsiders", async () => {

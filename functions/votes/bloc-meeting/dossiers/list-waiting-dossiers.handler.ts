@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { slicePage } from "#functions/platform/pure/slice-page.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
@@ -10,6 +11,9 @@ import { WaitingDossiersPage } from "./waiting-dossiers.page.tsx";
 import { awaitsVoteOf, loadOwnBloc, mayReadDossiers } from "./waiting-dossiers.ts";
 
 const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
+
+/** The scores take a read of each whole nomination, with its texts and its score sheet. */
+const pageSize = 20;
 
 /** Lists the nominees that await a cluster's or bloc's vote for its members, who get no ballot link for a meeting. */
 export async function listWaitingDossiers(
@@ -24,7 +28,10 @@ export async function listWaitingDossiers(
   ]);
 
   const listed = [...nominations, ...elsewhere.map(({ nomination }) => nomination)];
-  const stored = await deps.nominations.findMany(listed.map(({ id }) => id));
+  const sorted = listed.toSorted((a, b) => compareUnitNames(a.nominee.name, b.nominee.name));
+  const { items, next } = slicePage(sorted, pageSize, query.get("after"));
+
+  const stored = await deps.nominations.findMany(items.map(({ id }) => id));
   const waiting = stored.filter((one) => awaitsVoteOf(own, one));
   const candidates = await buildCandidates(deps, body, waiting, []);
 
@@ -32,7 +39,8 @@ export async function listWaitingDossiers(
     ...own,
     candidates: candidates.toSorted((a, b) => compareUnitNames(a.name, b.name)),
     mayRead,
-    isCut: nominations.length >= maxNomineesPerSession.cluster,
+    next,
+    isCut: next === undefined && nominations.length >= maxNomineesPerSession.cluster,
   });
 }
 

@@ -1,5 +1,6 @@
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
+import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -14,10 +15,11 @@ type Props = {
   readonly candidates: readonly Candidate[];
   /** Otherwise the viewer sees only the names. */
   readonly mayRead: boolean;
+  readonly next: string | undefined;
   readonly isCut: boolean;
 };
 
-export function WaitingDossiersPage({ season, bloc, candidates, mayRead, isCut }: Props) {
+export function WaitingDossiersPage({ season, bloc, candidates, mayRead, next, isCut }: Props) {
   const { language } = usePageContext();
   const messages = waitingDossierMessages[language];
   const toLink = (candidate: Candidate) => ({
@@ -38,6 +40,7 @@ export function WaitingDossiersPage({ season, bloc, candidates, mayRead, isCut }
       ) : (
         <LinkList items={candidates.map((one) => (mayRead ? toLink(one) : { title: one.name, href: undefined }))} />
       )}
+      <PageLinks next={next} />
       {isCut && <p>{messages.cut}</p>}
     </Layout>
   );

@@ -1,11 +1,13 @@
+import { findLateSubmitEnd } from "#functions/nominations/submit/submit-work.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { competesForPlace, isIntakeOpen } from "#schemas/rules/intake.rules.ts";
+import { competesForPlace } from "#schemas/rules/intake.rules.ts";
 import { competesIn } from "#schemas/rules/registry/cluster.rules.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { belongsToCluster, findBlocReviewerSeat } from "../../session/session-body.rules.ts";
 import { type BlocInSeason, loadBlocInSeason } from "../meeting-context.ts";
 
@@ -46,7 +48,10 @@ export async function mayReadDossiers(
   return !mayEnter.includes(true);
 }
 
-/** A dossier that has not reached the vote can be returned and rewritten, even after the season's last day. */
+/**
+ * After the season's last day a unit starts nothing new. The office may still be typing its papers, and a dossier that
+ * has not reached the vote can be returned and rewritten.
+ */
 async function mayStillEnter(
   { clock, nominations }: Pick<Deps, "clock" | "nominations">,
   unitId: string,
@@ -58,5 +63,8 @@ async function mayStillEnter(
   const own = await nominations.findMany(entered.map(({ id }) => id));
 
   if (own.some((one) => awaitsVoteOf(blocInSeason, one))) return false;
-  return isIntakeOpen(season, clock.now()) || own.some(competesForPlace);
+
+  const now = clock.now();
+  const isLateDraft = (one: Nomination) => one.state === "draft" && findLateSubmitEnd(one, season, now) !== undefined;
+  return toLocalDate(now) <= season.closes || own.some((one) => isLateDraft(one) || competesForPlace(one));
 }
