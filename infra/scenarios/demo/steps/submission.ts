@@ -82,7 +82,7 @@ export async function sendAsScan(reviewer: SimulatedBrowser, page: BrowserPage, 
     {
       fileName: `${/^\D*\d+/u.exec(page.title)?.[0]} - bản quét mẫu.pdf`,
       mediaType: "application/pdf",
-      bytes: await stampAsSample(await reviewer.download(drawn.href)),
+      bytes: await stampAsSample(await copyPages(await reviewer.download(drawn.href))),
     },
     scanWait,
   );
@@ -127,6 +127,14 @@ export async function createSampleScan(title: string) {
     mediaType: "application/pdf",
     bytes: await stampAsSample(await blank.save()),
   };
+}
+
+/** A scan has only the pages. With its embedded list, the file would be refused as the unsigned original. */
+async function copyPages(drawn: Uint8Array): Promise<Uint8Array> {
+  const original = await PDFDocument.load(drawn, { updateMetadata: false });
+  const copy = await PDFDocument.create({ updateMetadata: false });
+  for (const page of await copy.copyPages(original, original.getPageIndices())) copy.addPage(page);
+  return copy.save();
 }
 
 /** Stands in for printing, signing and scanning: marks the first page as a sample. */
