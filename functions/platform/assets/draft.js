@@ -9,7 +9,7 @@
   const lifetimeMs = 14 * 86_400_000;
   /** Hidden fields that differ each time a form is served, and so cannot identify it. */
   const volatileName =
-    /^(nonce|id|form|n|shown|challenge|proof|approve|next|dayAsked|yearAsked|warned|.*seen|.*version)$/i;
+    /^(nonce|id|form|n|shown|challenge|proof|approve|next|dayAsked|yearAsked|warned|warnedOf|.*seen|.*version)$/i;
 
   const hash = (text) =>
     [...text].reduce((sum, c) => (sum * 8209 + c.codePointAt(0)) % 999_999_999_989, 0).toString(36);

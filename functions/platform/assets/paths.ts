@@ -7,7 +7,7 @@ export const assetPaths = {
   upload: "/assets/upload.201d85dbdee3.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",
-  draft: "/assets/draft.1fe40995359c.js",
+  draft: "/assets/draft.9a8673e1bfb3.js",
   passkey: "/assets/passkey.4afd56fb0160.js",
   pending: "/assets/pending.ba35960d02ff.js",
   points: "/assets/points.428b4c7d93a1.js",

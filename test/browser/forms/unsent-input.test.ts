@@ -188,3 +188,20 @@ it("shows how a date was understood only beside the text that was understood", a
   await page.locator("form .notice button").click();
   expect(await isShown()).toBe(true);
 });
+
+it.each([
+  { field: "closes", mark: "dayAsked", typed: { closes: "30/11/2032" }, corrected: "30/11/2022" },
+  { field: "name", mark: "yearAsked", typed: { year: "2022", name: "Đợt năm 2021" }, corrected: "Đợt năm 2022" },
+  { field: "year", mark: "warned", typed: { year: "2023", name: "Đợt sau" }, corrected: "2024" },
+])("restores a season's corrected $field, and not the questioned one", async ({ field, mark, typed, corrected }) => {
+  await using visit = await openBrowserPage(browser, host.url, { as: demoUsers.desk });
+  const { page } = visit;
+  await page.goto("/registry/seasons/new");
+  for (const [name, value] of Object.entries(typed)) await page.locator(`#${name}`).fill(value);
+  await submit(page);
+  expect(await page.locator(`[name=${mark}]`).inputValue()).not.toBe("");
+
+  await page.locator(`#${field}`).fill(corrected);
+  await page.goto("/registry/seasons/new");
+  expect(await valueOf(page, field)).toBe(corrected);
+});
