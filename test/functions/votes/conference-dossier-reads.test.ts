@@ -27,7 +27,10 @@ it("lists each of a large cluster's dossiers once, on pages within the read budg
   const dossierPaths: string[] = [];
   let path: string | undefined = "/meetings/dossiers?season=nam-2022&cluster=tay-nguyen";
   while (path !== undefined) {
-    const request = aSignedInRequest(signedInAs("an-gia-lai"), { path, query: new URLSearchParams(path.split("?")[1]) });
+    const request = aSignedInRequest(signedInAs("an-gia-lai"), {
+      path,
+      query: new URLSearchParams(path.split("?")[1]),
+    });
     const reads = await meter.measure(async () => {
       const { links } = parsePage(await withRequestCache(() => listWaitingDossiers(stores, request)));
       const hrefs = links.map(({ href }) => href);

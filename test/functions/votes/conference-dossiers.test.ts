@@ -1,19 +1,20 @@
 // @module-tag premerge
 
 import { describe, expect, it, onTestFinished } from "vitest";
+import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { listWaitingDossiers } from "#functions/votes/bloc-meeting/dossiers/list-waiting-dossiers.handler.ts";
 import { showWaitingDossier } from "#functions/votes/bloc-meeting/dossiers/show-waiting-dossier.handler.ts";
 import { listSessions } from "#functions/votes/session/view/list-sessions.handler.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { addDays, endOfDay } from "#schemas/values/dates.ts";
-import { aDraft } from "#test/support/a-nomination.ts";
+import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { listWhoLearns } from "#test/support/ask-as-everybody.ts";
 import { aBloc, blocFixture, blocSeason, range, unitName } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
-import { signedInAs } from "#test/support/sample-registry.ts";
+import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { voteFixture } from "./vote-fixture.ts";
 
 describe("a cluster's waiting dossiers", () => {
@@ -84,6 +85,33 @@ describe("a bloc's waiting dossier", () => {
     const { deps, open } = await nominate();
     await deps.nominate(3);
     expect([(await open("lan")).status, (await open("can-bo-3")).status]).toEqual([200, 200]);
+  });
+
+  it("gives its files to its readers alone, until it leaves the vote", async () => {
+    const { deps } = await nominate();
+    const before = await deps.findNomination(2);
+    const file = anAcceptedFile(before.id, "achievement-report");
+    const content = { nominationId: before.id, number: 1, nomineeName: "HTX", achievements: "Tốt", earlierAwards: "" };
+    const hash = hashDossier({ ...content, files: [file] }, deps.hasher);
+    const dossier = { ...content, hash, fileIds: [file.id], submittedAt: before.createdAt };
+    const after = { ...before, dossierHash: hash };
+    const saved = await deps.nominations.save({ before, after, events: [], files: [file], dossier });
+
+    const files = { createViewUrl: () => Promise.resolve("/the-file") } as never;
+    const params = { cluster: bloc.id, id: before.id, file: file.id };
+    const people = [...sampleRegistry.people.map(({ id }) => id), "can-bo-1", "can-bo-2", "can-bo-6"];
+    async function listReaders() {
+      const replies = await Promise.allSettled(
+        people.map((who) => showWaitingDossier({ ...deps, files }, deps.request(who, "/", undefined, params))),
+      );
+      return people.filter((_who, index) => replies[index]?.status === "fulfilled").toSorted();
+    }
+
+    expect(await listReaders()).toEqual(["can-bo-2", "lan"]);
+    deps.setNow("2023-03-01T01:00:00.000Z");
+    expect(await listReaders()).toEqual(["can-bo-1", "can-bo-2", "lan"]);
+    await deps.nominations.save({ before: saved, after: { ...saved, current: 1 }, events: [] });
+    expect(await listReaders()).toEqual([]);
   });
 
   it("opens on the day after the season's last, except to a unit whose papers the office is typing", async () => {
