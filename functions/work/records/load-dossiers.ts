@@ -12,6 +12,7 @@ import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
 import type { PersonRole, Season } from "#schemas/registry/registry.ts";
 import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { findStepStart } from "#schemas/values/wait.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 import { hasOpenedSession } from "../has-opened-session.ts";
@@ -60,8 +61,9 @@ export async function loadDossiers<Item extends ListedNomination>(
     return { nomination, season, owner, vote, decision, isDecisionBlocked: isBlocked, isAwardHeld: isHeld };
   });
 
+  const mayBeAnswered = nominations.filter((one) => waitsForAnswer(one) || mayBeJustConfirmed(one));
   const [stages, dossiers] = await Promise.all([
-    known.stages ?? deps.nominations.findCurrentStages(nominations.filter(waitsForAnswer)),
+    known.stages ?? deps.nominations.findCurrentStages(mayBeAnswered),
     Promise.all(pending),
   ]);
 
@@ -108,6 +110,14 @@ async function loadRelatedRecords(
 /** A review or a revision stays indexed under its holder for a moment after it is answered. */
 const waitsForAnswer = (nomination: ListedNomination): boolean =>
   nomination.state === "returned" || isInReview(nomination);
+
+/** So does a meeting's nominee under its confirmer, where it would look like one without a cluster or without a vote. */
+const mayBeJustConfirmed = ({ state, route, current, blocMeeting, wait }: ListedNomination): boolean =>
+  state === "in-stage" &&
+  route[current]?.name === "cluster-vote" &&
+  !blocMeeting &&
+  wait?.returnedMeetingId === undefined &&
+  findStepStart(wait)?.reason === "reassigned";
 
 const findById = <Item extends { readonly id: string }>(items: readonly Item[] | undefined, id: string) =>
   items?.find((item) => item.id === id);
