@@ -15,6 +15,7 @@ export const turnMessages = defineMessages({
     place: "Đã hết suất; đơn vị vẫn nộp lại được",
     review: "Chờ ý kiến thẩm định",
     meeting: "Chờ xác nhận kết quả cuộc họp",
+    returnedMeeting: "Chờ sửa và gửi lại kết quả cuộc họp",
     vote: "Chờ mở phiên bỏ phiếu",
     "next-vote": "Chờ mở phiên bỏ phiếu sau, vì không có trong phiên hiện tại",
     cluster: "Chờ xếp vào cụm thi đua",
@@ -38,6 +39,7 @@ export const turnMessages = defineMessages({
     place: "No place is left; the unit may still resubmit",
     review: "Waiting for the appraisal",
     meeting: "Waiting for the meeting’s result to be confirmed",
+    returnedMeeting: "Waiting for the meeting’s result to be corrected and sent again",
     vote: "Waiting for the vote to be opened",
     "next-vote": "Waiting for a later vote to be opened, because it is not in the current one",
     cluster: "Waiting to be placed in a cluster",
@@ -58,8 +60,9 @@ export const turnMessages = defineMessages({
 /** Says what an open nomination waits for. */
 export function describeTurn(nomination: ListedNomination, { waitsFor, session }: Turn, language: Language): string {
   const messages = turnMessages[language];
-  const { published } = nomination;
+  const { published, wait } = nomination;
   if (waitsFor === "hold" && !isFrozen(nomination)) return formatBlock(nomination, language);
+  if (waitsFor === "vote" && wait?.returnedMeetingId !== undefined) return messages.returnedMeeting;
   if (waitsFor !== "ballots" && waitsFor !== "publication") return messages[waitsFor];
 
   const end = waitsFor === "ballots" ? session?.closesAt : published?.until;
