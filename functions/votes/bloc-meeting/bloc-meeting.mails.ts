@@ -7,7 +7,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { buildSessionMail } from "../session/session.mails.ts";
 import { blocMeetingMessages } from "./bloc-meeting.messages.ts";
-import { describeEntry } from "./bloc-meeting.rules.ts";
+import { describeEntry, hasVacatedPlace } from "./bloc-meeting.rules.ts";
 
 type MeetingFacts = {
   readonly meeting: BlocMeeting;
@@ -57,7 +57,7 @@ export function buildMeetingResultMail(facts: MeetingFacts, to: Person): Mail {
       `${bloc.name} đã họp bình xét ngày ${formatShortDate(date)}, có ${present}/${members} đơn vị dự. ${confirmed?.name ?? ""} đã đối chiếu với biên bản và xác nhận kết quả: ${proposed.length}/${entries.length} hồ sơ được đề nghị khen thưởng.`,
     ),
     { kind: "list", items: abridgeList(results, "vi") },
-    ...(entries.some(({ withdrawn }) => withdrawn) ? [paragraph(blocMeetingMessages.vi.withdrawalRule)] : []),
+    ...(hasVacatedPlace({ entries }) ? [paragraph(blocMeetingMessages.vi.withdrawalRule)] : []),
     paragraph(
       `Nếu kết quả khác với cuộc họp, xin báo ngay cho ${bloc.allianceId === undefined ? "Ban Tổ chức cán bộ" : "Liên minh HTX tỉnh"}.`,
     ),

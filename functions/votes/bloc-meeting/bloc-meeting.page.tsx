@@ -20,7 +20,7 @@ import { MinutesFiles } from "../minutes/minutes-files.page.tsx";
 import { blocsPath, newMeetingPath } from "../session/bloc-paths.rules.ts";
 import { EarlyVoteNotice } from "../session/early/early-vote.page.tsx";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
-import { describeEntry, meetingAnswerForms } from "./bloc-meeting.rules.ts";
+import { describeEntry, hasVacatedPlace, meetingAnswerForms } from "./bloc-meeting.rules.ts";
 import { CancelledBallotsNotice, type NamedCancellation } from "./cancelled-ballots.page.tsx";
 import { describeCount } from "./conference-form.rules.ts";
 import { findExcessVotes, listRunnersUp } from "./conference.rules.ts";
@@ -165,7 +165,7 @@ function MeetingResults({ meeting }: Pick<MeetingPageProps, "meeting">) {
           result: describeEntry(entry, language),
         }))}
       />
-      {meeting.entries.some(({ withdrawn }) => withdrawn) && <p>{messages.withdrawalRule}</p>}
+      {hasVacatedPlace(meeting) && <p>{messages.withdrawalRule}</p>}
     </>
   );
 }

@@ -49,6 +49,10 @@ export function describeEntry(entry: Omit<Entry, "name" | "nominationId" | "visi
   return agree === undefined ? minuted : messages.withVotes(minuted, agree);
 }
 
+/** Whether a ranked nominee has withdrawn since the ranks were entered. */
+export const hasVacatedPlace = ({ entries }: Pick<BlocMeeting, "entries">): boolean =>
+  entries.some(({ withdrawn, minutedRank }) => withdrawn === true && minutedRank !== undefined);
+
 const toPlace = ({ flagsPerCluster }: Season, rank: number): Pick<Entry, "rank" | "runnerUp"> => ({
   rank,
   ...(rank > flagsPerCluster && { runnerUp: true }),

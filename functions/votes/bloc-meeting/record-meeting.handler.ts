@@ -59,9 +59,11 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
       save: async (values) => {
         const ignored = await loadIgnoredNominees(deps, { season, bloc }, listUnlistedIds(request.form, choices));
         const blank = { id, seasonId: season.id, clusterId: bloc.id, state: "draft", version: 0 } as const;
+        const result = toMeetingResult(values, choices);
         await deps.sessions.saveMeeting({
           ...(draft ?? blank),
-          ...toMeetingResult(values, choices),
+          ...result,
+          entries: [...result.entries, ...(await loadWithdrawnEntries(deps, draft, result.entries))],
           ignored: ignored.length > 0 ? ignored : undefined,
           early: choices.early,
           cancelledBefore: choices.cancelledBefore,
@@ -91,6 +93,24 @@ function findObstacle(
   if (nominees.length === 0) return "empty";
   if (ballotObstacle) return ballotObstacle;
   return canBeConfirmed ? undefined : noConfirmerIn(bloc);
+}
+
+/** The minutes still name a nominee who has withdrawn since, so a corrected record keeps it, without its place. */
+async function loadWithdrawnEntries(
+  { nominations }: Pick<Deps, "nominations">,
+  draft: BlocMeeting | undefined,
+  listed: BlocMeeting["entries"],
+): Promise<BlocMeeting["entries"]> {
+  const dropped = (draft?.entries ?? []).filter(
+    (one) => !listed.some((other) => other.nominationId === one.nominationId),
+  );
+  const found = await nominations.findMany(dropped.map(({ nominationId }) => nominationId));
+  return dropped
+    .filter(({ nominationId }) => found.some(({ id, ending }) => id === nominationId && ending === "withdrawn"))
+    .map(({ rank: _rank, runnerUp: _runnerUp, minutedRank: _minutedRank, ...entry }) => ({
+      ...entry,
+      withdrawn: true,
+    }));
 }
 
 /** Loads the bloc's nominees that the posted form has a result for, although they are no longer on the list. */

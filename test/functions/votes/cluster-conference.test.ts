@@ -137,6 +137,13 @@ it("counts a conference once the desk confirms it, and `verify` notices a later 
   expect(await verify()).toEqual([expect.stringContaining("hash of the meeting")]);
 });
 
+it("gives the desk no task for a nominee whose workflow has yet to take up the confirmed result", async () => {
+  await record(["1:4", "none:2"]);
+  await send();
+  await act("desk", "confirm");
+  expect(await tasksOf("desk")).not.toContain("cluster");
+});
+
 it("leads to a sent record instead of asking for a ballot, and to its minutes afterwards", async () => {
   const openDossier = async () => parsePage(await showDossier(deps, request("desk", undefined, anId("n", 1))));
   const openSessions = async () => parsePage(await listSessions(deps, request(leader))).html;
@@ -174,6 +181,17 @@ describe("a winner who withdraws before the confirmation", () => {
     await act(leader, "send");
     await act("desk", "confirm");
     expect((await deps.nominations.find(anId("n", 2)))?.clusterVotes).toMatchObject({ agree: 3 });
+
+    const result = "HTX kon-tum – Đã rút hồ sơ, 4 phiếu đồng ý";
+    expect(JSON.stringify(deps.mails.filter(({ kind }) => kind === "result-told"))).toContain(result);
+    const nominations = await deps.nominations.findMany([anId("n", 1), anId("n", 2)]);
+    const records = await Promise.all(
+      nominations.map(async (nomination) => {
+        const events = await deps.nominations.listEvents(nomination.id);
+        return { nomination, events, dossiers: [], files: [], stages: [] };
+      }),
+    );
+    expect((await verifyMeeting({ ...deps, files }, id, records)).differences).toEqual([]);
   });
 
   it("does not hold up the record if nobody else has enough votes", async () => {
@@ -216,6 +234,7 @@ describe("the history of a record that was sent, and sent back", () => {
     const { html } = parsePage(await showDossier(deps, request("desk", undefined, nominationId)));
     for (const title of titles) expect(html).toContain(title);
     expect(html).not.toContain("Chuyển nơi khác thẩm định");
+    expect(html).toContain("Chờ sửa và gửi lại kết quả cuộc họp");
   });
 
   it("is a task of its own, which the sessions link to, and whose form shows the reason", async () => {

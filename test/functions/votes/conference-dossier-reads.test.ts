@@ -24,22 +24,22 @@ it("lists each of a large cluster's dossiers once, on pages within the read budg
     await deps.nominate(number, "kon-tum", { clusterId: "tay-nguyen", appraisedScore: 93, achievements });
 
   const stores = { ...deps, ...realStores(deps.clock) };
-  const dossierPaths: string[] = [];
-  let path: string | undefined = "/meetings/dossiers?season=nam-2022&cluster=tay-nguyen";
-  while (path !== undefined) {
-    const request = aSignedInRequest(signedInAs("an-gia-lai"), {
-      path,
-      query: new URLSearchParams(path.split("?")[1]),
-    });
+  async function listDossierPaths(path: string): Promise<string[]> {
+    const query = new URLSearchParams(path.split("?")[1]);
+    const request = aSignedInRequest(signedInAs("an-gia-lai"), { path, query });
+    const hrefs: string[] = [];
     const reads = await meter.measure(async () => {
       const { links } = parsePage(await withRequestCache(() => listWaitingDossiers(stores, request)));
-      const hrefs = links.map(({ href }) => href);
-      dossierPaths.push(...hrefs.filter((href) => href.startsWith("/meetings/dossiers/")));
-      path = hrefs.find((href) => href.includes("after="));
+      hrefs.push(...links.map(({ href }) => href));
     });
     for (const figure of ["requests", "items", "kilobytes"] as const)
       expect.soft(reads[figure], figure).toBeLessThanOrEqual(pageReadBudget[figure]);
+
+    const next = hrefs.find((href) => href.includes("after="));
+    const own = hrefs.filter((href) => href.startsWith("/meetings/dossiers/"));
+    return next === undefined ? own : [...own, ...(await listDossierPaths(next))];
   }
 
+  const dossierPaths = await listDossierPaths("/meetings/dossiers?season=nam-2022&cluster=tay-nguyen");
   expect([dossierPaths.length, new Set(dossierPaths).size]).toEqual([dossiers, dossiers]);
 });

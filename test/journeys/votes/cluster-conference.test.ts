@@ -7,7 +7,7 @@ import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { playTayNguyen } from "#infra/scenarios/demo/play-tay-nguyen.ts";
 import { demoNominationId } from "#infra/scenarios/demo/steps/nominate.ts";
-import { createSampleScan } from "#infra/scenarios/demo/steps/submission.ts";
+import { createSampleScan, uploadForSubmission } from "#infra/scenarios/demo/steps/submission.ts";
 import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 
 const season = "co-thi-dua-2022";
@@ -32,11 +32,7 @@ async function recordConference(host: SeasonHost) {
     attendees: ["kon-tum", "gia-lai", "dak-lak", "dak-nong", "lam-dong"].map((name) => `lien-minh-htx-${name}`),
     ...Object.fromEntries(results),
   });
-  await leader.upload(
-    draft.forms.find(({ multipart }) => multipart)!,
-    scan,
-  );
-  await host.settled();
+  await uploadForSubmission(leader, draft, "minutes", scan);
   await leader.send(await leader.open(draft.url), ({ fields }) => fields.has("act"));
 }
 
