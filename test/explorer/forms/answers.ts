@@ -1,6 +1,6 @@
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { createChooser, byId, type Chooser } from "../chooser.ts";
-import { listWithoutBloc } from "../invariants/finished.ts";
+import { getBlocMemberId, listWithoutBloc } from "../invariants/finished.ts";
 import type { Browser } from "../world/browser.ts";
 import { currentRoles, seatHolders, unitsOf } from "../world/directory.ts";
 import { dakLak, national } from "../world/registry.ts";
@@ -37,7 +37,7 @@ export function ownUnits({ world, browser, chooser }: Filling) {
 
 /** Those of the person's province whose dossiers wait for a bloc. */
 export const listUnplacedUnits = (filling: Filling) =>
-  ownUnits(filling).filter(({ id }) => listWithoutBloc(filling.world).some(({ ownerId }) => ownerId === id));
+  ownUnits(filling).filter(({ id }) => listWithoutBloc(filling.world).some((one) => getBlocMemberId(one) === id));
 
 const prose = "Đã xem xét kỹ hồ sơ (mẫu).";
 

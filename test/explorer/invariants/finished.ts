@@ -1,3 +1,4 @@
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { listWaiting, type Waiting } from "../plan/waiting.ts";
 import { currentRoles, type Directory, findByAddress, groupOf } from "../world/directory.ts";
 import type { World } from "../world/world.ts";
@@ -9,8 +10,8 @@ export function hasNoBlocLeft(world: World, id: string): boolean {
   const { records } = world;
   const nomination = listWithoutBloc(world).find((one) => one.id === id);
   if (!nomination) return false;
-  const { allianceId, ownerId, seasonId } = nomination;
-  const until = records.find("organisation", ownerId)?.until;
+  const { allianceId, seasonId } = nomination;
+  const until = records.find("organisation", getBlocMemberId(nomination))?.until;
   if (until !== undefined && until < world.today()) return true;
   const { year } = inSeason(world, seasonId);
   const voted = new Set([...records.all("session"), ...records.all("meeting")].map(({ clusterId }) => clusterId));
@@ -26,12 +27,16 @@ const inSeason = (world: Directory, seasonId: string): Directory => ({
   year: world.records.find("season", seasonId)?.year ?? world.year,
 });
 
+/** A unit's dossier competes as its nominee, even after it has passed to a successor. */
+export const getBlocMemberId = ({ allianceId, nominee, ownerId }: Nomination): string =>
+  ownerId === allianceId ? ownerId : nominee.organisationId;
+
 export const listWithoutBloc = (world: Directory) =>
   world.records
     .all("nomination")
     .filter(({ award, state }) => award === "FLAG_PROVINCE" && state === "in-stage")
     .filter(({ route, current }) => route[current]?.name === "cluster-vote")
-    .filter(({ seasonId, ownerId }) => !groupOf(inSeason(world, seasonId), ownerId));
+    .filter((one) => !groupOf(inSeason(world, one.seasonId), getBlocMemberId(one)));
 
 /** All work has ended, and the successor of the holder who is gone has the seat. */
 export function checkFinished(world: World): void {

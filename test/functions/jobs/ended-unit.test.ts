@@ -105,7 +105,7 @@ describe("a dossier that its unit submitted on its last day", () => {
 
     const page = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
     for (const text of [page.text, listMailsTo("hoa").at(-1)?.text])
-      expect(text).toContain(
+      expect(text?.replaceAll("\n", " ")).toContain(
         "chỉ hoạt động đến hết thứ Hai, 10/10/2022. Nếu đến lúc đó vẫn chưa nộp lại, đề nghị kết thúc.",
       );
   });

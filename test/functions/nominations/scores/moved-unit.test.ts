@@ -6,7 +6,8 @@ import { aDraft } from "#test/support/a-nomination.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";
 import { sampleCriteria, withShownScale } from "./scale-fixture.ts";
 
-const draft = aDraft({ seasonId: blocSeason.id, award: "FLAG_PROVINCE", ownerId: "mau-5" });
+const nominee = { kind: "collective", name: "HTX Mẫu 5", organisationId: "mau-5" } as const;
+const draft = aDraft({ seasonId: blocSeason.id, award: "FLAG_PROVINCE", ownerId: "mau-5", nominee });
 const { id } = draft;
 const context = { kind: "corrected", actor: { kind: "system" }, facts: {} } as const;
 

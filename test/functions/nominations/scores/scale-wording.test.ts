@@ -6,7 +6,8 @@ import { aBloc, blocFixture, blocSeason } from "#test/support/bloc-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleCriteria, seedScale, withShownScale } from "./scale-fixture.ts";
 
-const inBloc = { award: "FLAG_PROVINCE", seasonId: blocSeason.id, ownerId: "mau-1" } as const;
+const nominee = { kind: "collective", name: "HTX Mẫu 1", organisationId: "mau-1" } as const;
+const inBloc = { award: "FLAG_PROVINCE", seasonId: blocSeason.id, ownerId: "mau-1", nominee } as const;
 
 it.each([
   ["khối", "can-bo-1", aDraft(inBloc)],
