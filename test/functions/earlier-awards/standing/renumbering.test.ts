@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { markBlankPapers } from "#functions/adapters/dynamodb/migrations/mark-blank-papers.ts";
+import { markBlankPapers } from "#functions/adapters/dynamodb/migrations/papers/mark-blank-papers.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import type { MigrationContext } from "./to-format-2.ts";
+import type { MigrationContext } from "../to-format-2.ts";
 
 const PaperRow = z.object({ PK: z.string(), SK: z.string(), drawn: z.object({ name: z.string() }) });
 
