@@ -139,7 +139,7 @@ function RoleHoldersSection({ people, existing }: Props & { existing: Organisati
           ),
           since: <span class="date">{formatShortDate(role.from)}</span>,
           act: canChange(role.role) && (
-            <a href={routes.registryRoleEnd(existing.id, role.role)}>
+            <a href={`${routes.registryRoleEnd(existing.id, role.role)}?from=${person.id}`}>
               {roles.end}
               <span class="hidden"> – {person.name}</span>
             </a>

@@ -8,6 +8,7 @@ import { countHoldersToRemind } from "#functions/desk/board/holders/holder-remin
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { nominationFormId } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { handOverSeat } from "#functions/registry/seats/hand-over/hand-over-seat.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
@@ -184,6 +185,12 @@ describe("the trace", () => {
     await deps.waitAt(1, "province-review", { state: "returned", holder });
 
     expect((await openTrace(personId)).html).toContain('href="/registry/organisations/htx-po-ko#people"');
+  });
+
+  it("leads on from a unit's people to the end of the chosen officer's role", async () => {
+    const request = aSignedInRequest(signedInAs("desk"), { params: { organisation: "htx-po-ko" } });
+
+    expect((await editOrganisation(deps, request)).body).toContain('/registry/roles/htx-po-ko/officer/end?from=hoa"');
   });
 
   it("names an objection as what a dossier waits for", async () => {
