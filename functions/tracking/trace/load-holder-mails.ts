@@ -4,7 +4,10 @@ import type { DossierWait } from "#functions/work/stalls/stall.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { type HolderMails, listAskedHolders, selectHolderMails } from "./holder-mails.rules.ts";
 
-/** Loads the emails that ask a dossier's holders. They are stored under the dossier, its decision or their reader. */
+/**
+ * Loads the emails that ask a dossier's holders. They are stored under the dossier, its decision, its meeting's returned
+ * record or their reader.
+ */
 export async function loadHolderMails(
   { clock, mailRecords }: Pick<Deps, "clock" | "mailRecords">,
   wait: DossierWait,
@@ -14,10 +17,11 @@ export async function loadHolderMails(
   if (!turn || holders.length === 0) return [];
 
   const holderIds = holders.map(({ id }) => id);
-  const [ofDossier, ofDecision, ofReaders, reminders] = await Promise.all([
+  const recordId = decision?.id ?? nomination.wait?.returnedMeetingId;
+  const [ofDossier, ofRecord, ofReaders, reminders] = await Promise.all([
     // The page's list makes the same query, so this costs no request.
     mailRecords.listBySubject(nomination.id),
-    decision ? mailRecords.listLatestBySubject(decision.id) : undefined,
+    recordId === undefined ? undefined : mailRecords.listLatestBySubject(recordId),
     Promise.all(holderIds.map((id) => mailRecords.listLatestBySubject(id))),
     // A holder gets one reminder a day, which may be stored under another of her dossiers.
     loadRemindersOfDay(mailRecords, holderIds, toLocalDate(clock.now())),
@@ -28,11 +32,11 @@ export async function loadHolderMails(
   const otherReminders = reminders.filter(({ id }) => !listedIds.has(id));
   const mails = [
     ...ofDossier.filter(({ waiting }) => !waiting?.mayWait),
-    ...(ofDecision?.items ?? []),
+    ...(ofRecord?.items ?? []),
     ...[...readersMails, ...otherReminders].map((mail) => ({ ...mail, subject: undefined })),
   ];
   return holders.map((holder, index) => ({
     ...selectHolderMails(holder, mails, { since: turn.since, now: clock.now() }),
-    isCut: [ofDecision, ofReaders[index]].some((list) => list?.cutAt !== undefined && list.cutAt >= turn.since),
+    isCut: [ofRecord, ofReaders[index]].some((list) => list?.cutAt !== undefined && list.cutAt >= turn.since),
   }));
 }

@@ -235,6 +235,7 @@ describe("the history of a record that was sent, and sent back", () => {
     for (const title of titles) expect(html).toContain(title);
     expect(html).not.toContain("Chuyển nơi khác thẩm định");
     expect(html).toContain("Chờ sửa và gửi lại kết quả cuộc họp");
+    expect(html).not.toContain("Chưa có thư nào từ khi nhận việc này");
   });
 
   it("is a task of its own, which the sessions link to, and whose form shows the reason", async () => {
