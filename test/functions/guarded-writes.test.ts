@@ -127,10 +127,10 @@ describe("an objection that arrives just before another request reads the nomina
   it("keeps the dossier paused when an earlier one is answered", async () => {
     await object("dung");
     const { person, seats } = signedInAs("desk");
-    const answer = { finding: "vague", answer: "Không rõ nội dung.", all: false } as const;
+    const answer = { finding: "vague", answer: "Không rõ nội dung." } as const;
 
     await withRequestCache(() =>
-      saveObjectionAnswer(overtaken(), nominationId, { person, seat: seats[0]! }, 1, answer),
+      saveObjectionAnswer(overtaken(), nominationId, { person, seat: seats[0]! }, { first: 1, last: 1 }, answer),
     );
     expect((await deps.nominations.find(nominationId))?.objected).toBeDefined();
   });

@@ -182,8 +182,8 @@ it("verifies a nomination whose objection was answered after it ended", async ()
   expect(await raiseObjection(deps, objection, "ba@example.org")).toBe("sent");
   await saveWithEvent({ state: "closed", ending: "withdrawn" });
   const { person, seats } = signedInAs("binh");
-  const answer = { finding: "unfounded", answer: "Đã kiểm tra.", all: true } as const;
-  expect(await saveObjectionAnswer(deps, id, { person, seat: seats[0]! }, 1, answer)).toBe(true);
+  const answer = { finding: "unfounded", answer: "Đã kiểm tra." } as const;
+  expect(await saveObjectionAnswer(deps, id, { person, seat: seats[0]! }, { first: 1, last: 1 }, answer)).toBe(true);
   expect(await differences()).toEqual([]);
 
   await alterNomination({ objected: at });

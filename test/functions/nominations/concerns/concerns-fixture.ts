@@ -61,8 +61,8 @@ export async function concernsFixture() {
       await change({ published: { from: deps.clock.now(), until: deps.clock.now() } });
       await raiseObjection(deps, { nominationId: id, name: "Người Mẫu", text: "Doanh thu sai" }, "mau@mau.example");
       const desk = signedInAs("desk");
-      const answer = { finding: "founded", answer: "Doanh thu thấp hơn báo cáo.", all: false } as const;
-      await saveObjectionAnswer(deps, id, { person: desk.person, seat: desk.seats[0]! }, 1, answer);
+      const answer = { finding: "founded", answer: "Doanh thu thấp hơn báo cáo." } as const;
+      await saveObjectionAnswer(deps, id, { person: desk.person, seat: desk.seats[0]! }, { first: 1, last: 1 }, answer);
     },
     resolve: (rival: string, reason: string, act = "another-person", clerk = signedInAs("desk")) => {
       const form = new URLSearchParams({ rival, reason, act });
