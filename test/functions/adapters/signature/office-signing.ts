@@ -48,6 +48,33 @@ export async function signWithToken(pdf: Uint8Array, token: Token = {}): Promise
   return bytes;
 }
 
+/** Appends objects to a PDF with a cross-reference table, and keeps its trailer. pdf-lib cannot update an encrypted PDF. */
+export function appendObjects(pdf: Buffer, bodies: Readonly<Record<number, string>>): Buffer {
+  let text = pdf.toString("latin1");
+  const [, entries = "", previous] = /trailer\s*<<([^]*)>>\s*startxref\s+(\d+)/u.exec(text.slice(text.lastIndexOf("trailer")))!;
+
+  let rows = "";
+  for (const [number, body] of Object.entries(bodies)) {
+    rows += `${number} 1\n${String(text.length).padStart(10, "0")} 00000 n \n`;
+    text += `${number} 0 obj\n${body}\nendobj\n`;
+  }
+  const trailer = `<< ${entries.replaceAll(/\/(?:Prev|Size) \d+/gu, "")} /Size 100000 /Prev ${previous} >>`;
+  return Buffer.from(`${text}xref\n${rows}trailer\n${trailer}\nstartxref\n${text.length}\n%%EOF\n`, "latin1");
+}
+
+/** Appends `bodies` and a signature with SHA-256, which is object `number`. */
+export function appendSignature(pdf: Buffer, number: number, bodies: Readonly<Record<number, string>> = {}): Buffer {
+  const [room, slot] = [" ".repeat(30), `<${"0".repeat(4096)}>`];
+  const signed = appendObjects(pdf, { ...bodies, [number]: `<< /Type /Sig /ByteRange [${room}] /Contents ${slot} >>` });
+  const start = signed.lastIndexOf(slot);
+  const end = start + slot.length;
+  signed.write(`0 ${start} ${end} ${signed.length - end}`, signed.lastIndexOf(room, start));
+
+  const content = Buffer.concat([signed.subarray(0, start), signed.subarray(end)]);
+  signed.write(buildCms(content, { hash: "sha256" }).toString("hex"), start + 1);
+  return signed;
+}
+
 function buildCms(content: Uint8Array, token: Token): Buffer {
   const { hash = "sha1", parameters = [new Null()], carriesHash = false } = token;
   const { der } = aCertificate({ name: "Văn thư", by: authority, key, ...token.certificate });
