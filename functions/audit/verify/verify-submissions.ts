@@ -105,8 +105,11 @@ async function diffFiles(deps: SubmissionDeps, { drawn, issue }: ProvinceSubmiss
 async function diffSignatures(deps: SubmissionDeps, submission: ProvinceSubmission) {
   const { drawn, issue } = submission;
   if (!issue || (issue.certificates.length === 0 && !issue.doubts)) return [];
+
+  // Such a record claims nothing about the pages, which another parser or a faster machine may find to be the same.
+  const compared = issue.doubts?.includes("not-compared") === true ? undefined : drawn;
   const what = "the submission's signature";
-  const result = await tryReadFile(what, () => checkFiledUploads(deps, drawn, issue.signed));
+  const result = await tryReadFile(what, () => checkFiledUploads(deps, compared, issue.signed));
   if (result.outcome === "corrupt") return [result.why];
 
   const { signatures, problem } = judgeUploads(submission, result.found, issue.at);

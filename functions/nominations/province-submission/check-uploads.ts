@@ -15,9 +15,8 @@ export async function checkAgainstDrawn(
   deps: CheckDeps,
   drawn: SubmissionFile,
   signed: Uint8Array,
-  { isFiled = false } = {},
 ): Promise<SignedCopyFacts> {
-  return deps.checkSignedCopy({ signed, drawn: await download(deps, drawn), isFiled });
+  return deps.checkSignedCopy({ signed, drawn: await download(deps, drawn) });
 }
 
 /**
@@ -39,16 +38,17 @@ export async function checkEarlierUploads(
   return { submission, files };
 }
 
-/** Checks a filed paper's files again, one at a time, because each may have 20 MB. */
+/** Checks a filed paper's files again, one at a time, because each may have 20 MB. Compares them with `drawn`, if given. */
 export async function checkFiledUploads(
   deps: CheckDeps,
-  drawn: SubmissionFile,
+  drawn: SubmissionFile | undefined,
   signed: readonly SubmissionFile[],
 ): Promise<CheckedUpload[]> {
+  const request = { ...(drawn && { drawn: await download(deps, drawn) }), isFiled: true };
   const checked: CheckedUpload[] = [];
   for (const file of signed) {
     const bytes = file.type === "pdf" ? await download(deps, file) : undefined;
-    checked.push({ ...file, copyFacts: bytes && (await checkAgainstDrawn(deps, drawn, bytes, { isFiled: true })) });
+    checked.push({ ...file, copyFacts: bytes && (await deps.checkSignedCopy({ ...request, signed: bytes })) });
   }
   return checked;
 }

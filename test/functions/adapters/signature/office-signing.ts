@@ -51,7 +51,9 @@ export async function signWithToken(pdf: Uint8Array, token: Token = {}): Promise
 /** Appends objects to a PDF with a cross-reference table, and keeps its trailer. pdf-lib cannot update an encrypted PDF. */
 export function appendObjects(pdf: Buffer, bodies: Readonly<Record<number, string>>): Buffer {
   let text = pdf.toString("latin1");
-  const [, entries = "", previous] = /trailer\s*<<([^]*)>>\s*startxref\s+(\d+)/u.exec(text.slice(text.lastIndexOf("trailer")))!;
+  const [, entries = "", previous] = /trailer\s*<<([^]*)>>\s*startxref\s+(\d+)/u.exec(
+    text.slice(text.lastIndexOf("trailer")),
+  )!;
 
   let rows = "";
   for (const [number, body] of Object.entries(bodies)) {

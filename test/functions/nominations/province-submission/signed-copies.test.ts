@@ -12,6 +12,7 @@ import { ProvinceSubmissionFiles } from "#functions/nominations/dossier/view/dos
 import { pinUploads } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
+import type { SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -53,6 +54,20 @@ function receive(key: string, bytes: Uint8Array, name: string) {
     wanted === key ? Promise.resolve({ bytes, name, declaredType: "" }) : deps.files.download(wanted, versionId);
   const checkDeps = { ...deps, inspector: inspectFile, files: { ...deps.files, download } };
   return checkFile(checkDeps, { bucket: "uploads", key, versionId: "v1" });
+}
+
+/** Files the uploads with what an earlier release found about their signatures. */
+async function fileAsEarlierRelease(signatures: SignatureSummary) {
+  const earlierIssue = {
+    at: deps.clock.now(),
+    by: { kind: "system" as const },
+    through: "session" as const,
+    signed: pinUploads(await deps.submissions.listFiles(id), "signed"),
+    ...signatures,
+    minutes: [],
+  };
+  await deps.submissions.save({ ...(await find()), issue: earlierIssue, state: "issuing" });
+  await file("digital");
 }
 
 async function verify() {
@@ -145,18 +160,20 @@ describe("a paper that was changed after signing", () => {
 
   it("passes verification if an earlier release filed it as intact", async () => {
     await upload(await sign(await compress(await sign(drawn))));
-    const earlierIssue = {
-      at: deps.clock.now(),
-      by: { kind: "system" as const },
-      through: "session" as const,
-      signed: pinUploads(await deps.submissions.listFiles(id), "signed"),
+    await fileAsEarlierRelease({
       certificates: [{ name: "Văn thư", issuer: "CA Thử nghiệm", selfSigned: false, validUntil: "2040-01-01" }],
-      minutes: [],
-    };
-    await deps.submissions.save({ ...(await find()), issue: earlierIssue, state: "issuing" });
-    await file("digital");
+    });
     expect(await verify()).toEqual([{ checked: expect.stringContaining("verified again"), differences: [] }]);
   });
+});
+
+it("verifies a paper that was filed as not compared, although its pages can now be compared", async () => {
+  await upload(await sign(drawn));
+  await fileAsEarlierRelease({
+    certificates: [],
+    doubts: ["not-compared"],
+  });
+  expect(await verify()).toEqual([{ checked: expect.stringContaining("not confirmed"), differences: [] }]);
 });
 
 describe("a file is checked once", () => {
