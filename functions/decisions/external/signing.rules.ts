@@ -1,5 +1,6 @@
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
-import type { Decision, DecisionApproval, IssuedDocument } from "#schemas/decision.ts";
+import type { DecisionApproval } from "#schemas/decision-approval.ts";
+import type { Decision, IssuedDocument } from "#schemas/decision.ts";
 import { signedCopySlots } from "#schemas/documents/copy-replacement.ts";
 import type { ExternalSigning, Filing, RegisterEntry } from "#schemas/documents/external-signing.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";

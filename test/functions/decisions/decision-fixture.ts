@@ -1,7 +1,8 @@
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
-import type { DecisionApproval, Decision } from "#schemas/decision.ts";
+import type { DecisionApproval } from "#schemas/decision-approval.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { signingSeat } from "#schemas/work/obligation.ts";
