@@ -19,7 +19,12 @@ import { routes } from "#schemas/routes/routes.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { confirmOthersOfAnswer } from "./confirm-together.ts";
-import { isNewNumberTaken, prepareCorrection, spreadCorrectedNumber } from "./correction/confirm-correction.ts";
+import {
+  isNewNumberTaken,
+  isPartlyConfirmed,
+  prepareCorrection,
+  spreadCorrectedNumber,
+} from "./correction/confirm-correction.ts";
 import { earlierAwardWork } from "./earlier-award-work.rules.ts";
 import {
   type EntryAction,
@@ -133,6 +138,8 @@ async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: Viewed
       (await includesOtherLines(deps, request, entry)) && !(await confirmOthersOfAnswer(deps, viewer, entry));
     if (hasMoreToConfirm) return seeOther(`${routes.earlierAward(entry.id)}?said=more`);
     if (await isDuplicate(deps, entry)) return showAgain(request, viewed, { problem: "duplicate" });
+  } else if (await mustBeConfirmed(deps, entry)) {
+    return showAgain(request, viewed, { problem: "partlyConfirmed" });
   }
 
   const needsReason = move.action === "refuse" || entry.state === "confirmed";
@@ -177,6 +184,11 @@ async function refuseIncompleteScan(
 /** A duplicate stops its correction of a whole paper, but not the confirmation of the other waiting lines. */
 async function includesOtherLines(deps: AnswerDeps, { form }: AnswerRequest, entry: EarlierAward): Promise<boolean> {
   return entry.corrects ? !(await isDuplicate(deps, entry)) : form.get("together") === "yes";
+}
+
+/** Ending such a correction would leave one decision's lines under two numbers. A duplicate cannot be confirmed. */
+async function mustBeConfirmed(deps: AnswerDeps, entry: EarlierAward): Promise<boolean> {
+  return (await isPartlyConfirmed(deps, entry)) && !(await isDuplicate(deps, entry));
 }
 
 async function isDuplicate(deps: AnswerDeps, entry: EarlierAward): Promise<boolean> {

@@ -92,6 +92,8 @@ export const earlierAwardMessages = defineMessages({
     changed: "Khai báo này vừa được xử lý; xin xem tình trạng bên dưới",
     numberTaken:
       "Số mới đang được dùng cho một quyết định khác trong cùng năm, nên chưa xác nhận được. Xin đính chính quyết định đó trước, hoặc không xác nhận đính chính này",
+    partlyConfirmed:
+      "Quyết định đã mang số mới, nên cần xác nhận nốt các tên còn lại. Nếu số mới sai, xin đính chính lại sau đó",
     duplicate: "Liên minh đã ghi nhận khen thưởng này nên không xác nhận thêm được",
   },
   en: {
@@ -184,6 +186,8 @@ export const earlierAwardMessages = defineMessages({
     changed: "This entry has just been handled; see its status below",
     numberTaken:
       "Another decision of that year now has the new number. Correct that one first, or refuse this correction",
+    partlyConfirmed:
+      "The decision already has the new number, so its other names must be confirmed too. If that number is wrong, correct it again afterwards",
     duplicate: "This award is already on record, so it cannot be confirmed again",
   },
 });

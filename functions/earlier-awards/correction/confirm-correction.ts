@@ -123,6 +123,17 @@ export async function isNewNumberTaken(
   return submission !== undefined && submissions.isNumberTaken({ ...submission, number: corrects.renumbers, date });
 }
 
+/** Whether a waiting correction has already renumbered its decision, by a confirmation that left some lines. */
+export async function isPartlyConfirmed(
+  { submissions }: Pick<Deps, "submissions">,
+  { corrects, entered, state }: EarlierAward,
+): Promise<boolean> {
+  if (state !== "waiting" || corrects?.renumbers === undefined) return false;
+
+  const { renumbered } = (await submissions.find(corrects.submissionId)) ?? {};
+  return renumbered?.number === corrects.renumbers && renumbered.proposed.at === entered.at;
+}
+
 /**
  * Carries a paper's corrected number to its dossiers and its lines without an award, after an entry has corrected that
  * paper or become such a line. The sweep finishes what a correction leaves.

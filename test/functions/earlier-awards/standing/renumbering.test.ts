@@ -124,6 +124,21 @@ describe("a decision's number", () => {
     expect([await listNumbers(), (await findPaper()).renumbered?.revision]).toEqual([[641, 641, 641], 1]);
   });
 
+  it("can only be confirmed once some lines have it", async () => {
+    const id = await world.sendCorrection(paperId, 0, { number: "641" });
+    const request = ask("desk", "", { id }, { action: "confirm" });
+    await cutOff(deps, "earlierAwards.save", (dying) => answerEntry(dying, request));
+    expect(await listNumbers()).toEqual([614, 614, 641]);
+
+    const refused = parsePage(await withoutWrites(deps, () => world.answer("desk", id, "refuse")));
+    const withdrawn = await withoutWrites(deps, () => world.answer("lan", id, "withdraw"));
+    expect([refused.status, withdrawn.status]).toEqual([409, 409]);
+    expect(refused.text).toContain("Quyết định đã mang số mới");
+
+    await world.answer("desk", id, "confirm");
+    expect(await listNumbers()).toEqual([641, 641, 641]);
+  });
+
   it("can be corrected back", async () => {
     await world.correct(paperId, 0, { number: "641" });
     await world.correct(paperId, 2, { number: "614" });
