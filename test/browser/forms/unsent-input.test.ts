@@ -192,13 +192,14 @@ it("shows how a date was understood only beside the text that was understood", a
 it.each([
   { field: "closes", mark: "dayAsked", typed: { closes: "31/02/2023" }, corrected: "30/11/2022" },
   { field: "name", mark: "yearAsked", typed: { year: "2022", name: "Đợt năm 2021" }, corrected: "Đợt năm 2022" },
+  { field: "year", mark: "warned", typed: { year: "2022", name: " " }, corrected: "2024" },
 ])("restores a season's corrected $field, and not the questioned one", async ({ field, mark, typed, corrected }) => {
   await using visit = await openBrowserPage(browser, host.url, { as: demoUsers.desk });
   const { page } = visit;
   await page.goto("/registry/seasons/new");
   const readMark = () => page.locator(`[name=${mark}]`).inputValue();
   const firstMark = await readMark();
-  for (const choice of ["annual", "FLAG_VCA", "required"]) await page.locator(`[value=${choice}]`).check();
+  for (const choice of ["annual", "FLAG_VCA", "optional"]) await page.locator(`[value=${choice}]`).check();
   for (const [name, value] of Object.entries(typed)) await page.locator(`#${name}`).fill(value);
   await submit(page);
   expect(await readMark()).not.toBe(firstMark);
