@@ -109,11 +109,12 @@ async function loadViewedEntry(deps: AnswerDeps, request: AnswerRequest): Promis
 
 async function removeScanPage(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry): Promise<Reply> {
   const { entry, actions } = viewed;
-  if (!actions.includes("send")) return showAgain(request, viewed, { problem: "changed" });
+  const dismissesLate = entry.state !== "draft" && request.form.has("late");
+  if (!actions.includes("send") && !dismissesLate) return showAgain(request, viewed, { problem: "changed" });
 
   await discardUpload(deps, entry.id, request.form);
   const fileId = request.form.get("remove");
-  if (listScanPages(entry).some(({ id }) => id === fileId)) {
+  if (!dismissesLate && listScanPages(entry).some(({ id }) => id === fileId)) {
     const files = entry.files.map((file) => (file.id === fileId ? { ...file, removed: true } : file));
     await deps.earlierAwards.save({ ...entry, files });
   }

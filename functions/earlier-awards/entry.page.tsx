@@ -55,7 +55,7 @@ export function EntryPage(props: EntryPageProps) {
       {problem && <Notice kind="problem" title={messages[problem]} />}
       {props.hasMoreToConfirm && <Notice kind="info" title={messages.moreToConfirm} />}
       <LinesLeft {...props} />
-      <PendingUploads status={uploadStatus} isReadOnly={entry.state !== "draft"} />
+      <PendingUploads status={uploadStatus} />
       <PageHead title={title} caption={corrects ? correcting.title : messages.title} />
       {replacedBy !== undefined && (
         <p class="action">

@@ -81,6 +81,7 @@ export async function fileCopy(deps: FilingDeps, request: FilingRequest): Promis
 async function showFilingClosed(deps: FilingDeps, request: FilingRequest, decision: Decision): Promise<Reply> {
   const { pageContext, method, form } = request;
   const owner = { ownerId: uploadOwnerId(decision, "first"), files: decision.external?.files ?? [], isOpen: false };
+  await discardUpload(deps, owner.ownerId, form);
   const uploadStatus = await loadUploadStatus(deps, request, owner);
   if (!form.has("number") && uploadStatus.late.length === 0) return seeOther(routes.decision(decision.id));
 

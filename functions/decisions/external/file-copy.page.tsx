@@ -174,7 +174,7 @@ export function FilingClosedPage({ decision, form, uploadStatus }: ClosedProps) 
   return (
     <Layout title={messages.title}>
       <PageHead title={messages.title} lead={messages.closed} />
-      <PendingUploads status={uploadStatus} isReadOnly />
+      <PendingUploads status={uploadStatus} />
       <UnsavedInput form={form} />
       <ButtonLink href={routes.decision(decision.id)}>{messages.back}</ButtonLink>
     </Layout>

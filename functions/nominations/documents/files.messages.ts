@@ -36,6 +36,7 @@ export const filesMessages = defineMessages({
     checkingNext:
       "Tệp đã tới nơi. Việc kiểm tra có thể mất vài phút; chưa xong thì chưa có gì được gửi đi. Nếu không cần tệp hoặc chờ quá lâu, hãy bỏ tệp.",
     unfinished: {
+      upload: "Bản đã tải lên",
       title: (paper: string, missing: number) => `${paper}: còn thiếu ${missing} tệp`,
       count: (arrived: number, missing: number) =>
         `Mới nhận ${arrived} trong ${arrived + missing} tệp đã chọn. Hãy gửi thêm ${missing} tệp còn thiếu.`,
@@ -95,6 +96,7 @@ export const filesMessages = defineMessages({
     checkingNext:
       "The file has arrived. Its check can take a few minutes, and nothing is sent on before it ends. If you do not need the file or it takes too long, remove it.",
     unfinished: {
+      upload: "The uploaded copy",
       title: (paper, missing) => `${paper}: ${withCount(missing, "file is", "files are")} missing`,
       count: (arrived, missing) =>
         `Only ${arrived} of the ${arrived + missing} chosen files ${agreeWith(arrived, "is", "are")} here. Add the missing ${withCount(missing, "file")}.`,

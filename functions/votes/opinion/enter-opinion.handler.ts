@@ -75,8 +75,16 @@ export async function enterOpinionRoute(deps: OpinionDeps, request: OpinionReque
   const obstacle = findEntryObstacle(context, now);
   const isNaming = request.form.get("step") === "second";
   if (isNaming && (obstacle === undefined || obstacle === "late")) return answerNaming(deps, context);
+  const mayRemove = context.reader === "enters" && obstacle !== "replaced" && (!obstacle || request.form.has("late"));
+  if (mayRemove && request.form.has("remove")) return removeUpload(deps, context);
   if (obstacle) return showEntryObstacle(deps, context, obstacle);
   return request.method === "POST" ? handleOpinionPost(deps, context) : showOpinionForm(deps, context, {}, 200);
+}
+
+async function removeUpload(deps: OpinionDeps, context: OpinionContext): Promise<Reply> {
+  const { form, pageContext } = context.request;
+  await discardUpload(deps, scanOwnerId(context), form);
+  return seeOther(pagePathname(pageContext));
 }
 
 const takesBallots = ({ state, closesAt }: Session, now: Instant): boolean => state === "open" && closesAt > now;
@@ -192,10 +200,6 @@ async function showOpinionForm(
 async function handleOpinionPost(deps: OpinionDeps, context: OpinionContext): Promise<Reply> {
   const { request, session, member, reader, scan } = context;
   const { form, pageContext, viewer } = request;
-  if (reader === "enters" && form.has("remove")) {
-    await discardUpload(deps, scanOwnerId(context), form);
-    return seeOther(pagePathname(pageContext));
-  }
 
   const paper = await loadBallotPaper(deps, session, member, request.form);
   const parsed = parseBallotAnswers(pageContext.language, paper, form, wordingFor(pageContext));

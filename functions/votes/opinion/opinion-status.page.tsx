@@ -101,7 +101,7 @@ export function OpinionStatusPage({ session, scan, uploadStatus, secondReader, .
   const { member } = rest;
   return (
     <Layout title={messages.of(member.name)}>
-      <PendingUploads status={uploadStatus} isReadOnly />
+      <PendingUploads status={uploadStatus} />
       <PageHead title={messages.of(member.name)} caption={session.title} />
       <OpinionStatusNotice {...rest} />
       {scan !== undefined && <ScanLinks {...scan} />}

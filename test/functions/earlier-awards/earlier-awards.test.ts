@@ -242,6 +242,17 @@ it("is not sent while a page is being checked, unless that page is removed", asy
   expect(await stateOf(1)).toBe("waiting");
 });
 
+it("lets a late page be dismissed once it is sent, but not a page of its scan", async () => {
+  const id = anId("e", 1);
+  await send(1);
+  const { files } = (await deps.earlierAwards.find(id))!;
+  const late = deps.uploadInbox.add(`incoming/${id}/evidence/${anId("f", 2)}`, "trang-2.jpg");
+  for (const remove of [late, files[0]!.id])
+    expect((await answerEntry(deps, request("hoa", { id }, { remove, late: "yes" }))).status).toBe(303);
+  expect(await deps.uploadInbox.findDropped(late)).toMatchObject({ reason: "removed" });
+  expect((await deps.earlierAwards.find(id))?.files).toEqual(files);
+});
+
 it("keeps the pages of a scan in the order in which they were picked", async () => {
   const id = anId("e", 1);
   await enter(1);

@@ -5,6 +5,8 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
+import type { Language } from "#schemas/primitives.ts";
+import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { filesMessages } from "../files.messages.ts";
 import type { UploadStatus } from "../files.rules.ts";
 import type { UnfinishedPaper } from "../pages/unfinished.rules.ts";
@@ -13,12 +15,10 @@ type Props = {
   readonly status: UploadStatus | undefined;
   /** Where its buttons post. Defaults to the page itself. */
   readonly action?: string;
-  /** The page takes no `remove`, so a late upload cannot be dismissed. */
-  readonly isReadOnly?: boolean;
 };
 
 /** Names the uploads that are being checked, the documents that lack files, and the uploads that came too late. */
-export function PendingUploads({ status, action, isReadOnly = false }: Props) {
+export function PendingUploads({ status, action }: Props) {
   const pageContext = usePageContext();
   if (!status) return null;
   const { pending, late, unfinished, refresh } = status;
@@ -59,7 +59,6 @@ export function PendingUploads({ status, action, isReadOnly = false }: Props) {
             </p>
           ))}
           <p>{messages.lateNext}</p>
-          {!isReadOnly && (
             <form method="post" action={action ?? path}>
               <CsrfField />
               <input type="hidden" name="late" value="yes" />
@@ -70,11 +69,17 @@ export function PendingUploads({ status, action, isReadOnly = false }: Props) {
                 {messages.dismiss}
               </button>
             </form>
-          )}
         </Notice>
       )}
     </>
   );
+}
+
+/** Other records only borrow a dossier's slots: a province's signed decision is no submission letter. */
+function namePaper({ slot, arrived: [page] }: UnfinishedPaper, language: Language): string {
+  const kind = (page && parseIdKind(page.nominationId)) ?? "nomination";
+  const isOfDossier = kind === "nomination" || kind === "people-list";
+  return isOfDossier ? slots[slot][language] : filesMessages[language].unfinished.upload;
 }
 
 function UnfinishedNotice({ paper, action }: { readonly paper: UnfinishedPaper; readonly action: string }) {
@@ -82,7 +87,7 @@ function UnfinishedNotice({ paper, action }: { readonly paper: UnfinishedPaper; 
   const messages = filesMessages[language].unfinished;
   const { slot, arrived, missing, old } = paper;
   return (
-    <Notice kind={postedForm ? "problem" : "warning"} title={messages.title(slots[slot][language], missing)}>
+    <Notice kind={postedForm ? "problem" : "warning"} title={messages.title(namePaper(paper, language), missing)}>
       <p class="as-typed">{messages.arrived(arrived.map(({ name }) => name).join(", "))}</p>
       <p>
         {old.length > 0 && `${messages.oldStays} `}

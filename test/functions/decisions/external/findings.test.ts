@@ -289,8 +289,16 @@ function addPendingUpload() {
   onTestFinished(() => {
     deps.uploadInbox = uploadInbox;
   });
-  deps.uploadInbox.add(`incoming/${office.id}/evidence/${anId("f", 9)}`, "ban-moi.pdf");
+  return deps.uploadInbox.add(`incoming/${office.id}/evidence/${anId("f", 9)}`, "ban-moi.pdf");
 }
+
+it("lets the desk dismiss a copy that arrived after the filing had closed", async () => {
+  await office.send(await aScan(), "12");
+  await office.publish();
+  const remove = addPendingUpload();
+  expect((await office.desk()).hidden("remove")).toBe(remove);
+  expect([(await office.desk({ remove, late: "yes" })).status, (await office.desk()).status]).toEqual([303, 303]);
+});
 
 describe("a confirmation that is refused", () => {
   const { errors } = confirmCopyMessages.vi;

@@ -160,7 +160,7 @@ it("is not issued while its minutes lack a page, until they are called complete"
   await submissions.save((await submissions.find(id))!, [page]);
   const post = (fields: Record<string, string>) => request({ method: "POST", form: new URLSearchParams(fields) });
   const { status, body } = await post({ how: "scan" });
-  expect([status, body]).toEqual([409, expect.stringContaining("còn thiếu 1 tệp")]);
+  expect([status, body]).toEqual([409, expect.stringContaining("Bản đã tải lên: còn thiếu 1 tệp")]);
   await post({ finish: page.id });
   expect((await request({})).body).not.toContain("còn thiếu 1 tệp");
 });

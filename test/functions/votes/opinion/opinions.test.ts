@@ -177,6 +177,15 @@ describe("written opinions in one vote, in order", { shuffle: false }, () => {
       }
       expect(await deps.ballotBoxes.find(session, 1)).toMatchObject({ cast: 0 });
     });
+
+    it("that are locked let the first reader dismiss a late page", async () => {
+      await opinions.submitReading("desk", "an-kon-tum", agreeTo(2));
+      const remove = deps.uploadInbox.add(`incoming/${session}/an-kon-tum/${anId("f", 3)}/add`, "trang-muon.jpg");
+      const readPage = async () => String((await opinions.entryPage(leader, "an-kon-tum")).body);
+      expect(await readPage()).toContain(`data-late="${remove}"`);
+      expect((await opinions.entryPage(leader, "an-kon-tum", { remove, late: "yes" })).status).toBe(303);
+      expect(await readPage()).not.toContain("trang-muon.jpg");
+    });
   });
 
   describe("a session's organiser", () => {
