@@ -10,13 +10,15 @@ const findKey = ({ controls }: Form) => controls.find(({ name }) => name === "ke
 
 const listPages = ({ main }: Page) => main.querySelectorAll(".file-what > a").map(({ textContent }) => textContent);
 
-/** Lists the forms on which the script lets somebody choose three files. */
+/** Lists the forms on which the script lets somebody choose three files. Few replace a paper, so those come alone. */
 function listBatchForms(page: Page): Form[] {
   const keys = page.main
     .querySelectorAll("form[data-max-files]")
     .filter((form) => Number(form.getAttribute("data-max-files")) > 3)
     .map((form) => form.querySelector("[name=key]")?.getAttribute("value"));
-  return readForms(page).filter((form) => form.isUpload && keys.includes(findKey(form)));
+  const forms = readForms(page).filter((form) => form.isUpload && keys.includes(findKey(form)));
+  const replacing = forms.filter((form) => findKey(form).endsWith("/replace/all"));
+  return replacing.length > 0 ? replacing : forms;
 }
 
 /**
