@@ -25,7 +25,12 @@ export type UploadedFile = {
   readonly sentAt?: Instant | undefined;
 };
 
-export type IncomingUpload = { readonly id: Id; readonly key: string; readonly versionId: string };
+export type IncomingUpload = {
+  readonly id: Id;
+  readonly key: string;
+  readonly versionId: string;
+  readonly sentAt?: Instant | undefined;
+};
 
 /** What browsers have uploaded, checked or not. All reads are strongly consistent. */
 export type UploadInbox = {

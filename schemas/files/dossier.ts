@@ -93,6 +93,8 @@ export const DossierFile = z.discriminatedUnion("state", [
     copyFacts: SignedCopyFacts.optional(),
     /** The dossier's hash does not cover it. */
     turned: Turn.optional(),
+    /** How it was turned in the versions that store no `turns`. Set when it is first turned after one of them. */
+    formerTurn: z.literal([0, 90, 180, 270]).optional(),
     /**
      * Set on a document generated from the nomination's text. It is removed from the dossier when that text changes.
      */

@@ -84,10 +84,13 @@ export function hashNominationRecords(
   return Object.fromEntries(digests);
 }
 
-/** A page loses `expected` and `held` once its document is whole. A version's hash says which pages were submitted. */
+/**
+ * A page loses `expected` and `held` once its document is whole. A version's hash says which pages were submitted.
+ * `formerTurn` only repeats an earlier `turned`.
+ */
 const hashFile = (file: DossierFile, sha256: (text: string) => string): Digest =>
   file.state === "accepted"
-    ? digestWithout(file, ["removed", "expected", "held"], sha256)
+    ? digestWithout(file, ["removed", "expected", "held", "formerTurn"], sha256)
     : digestWithout(file, ["removed"], sha256);
 
 /** The sweep changes whom a refusal asks without an event. The list only names people, and grants nothing. */

@@ -22,10 +22,10 @@ export function uploadInboxInMemory() {
       return Promise.resolve();
     },
   };
-  const add = (key: string, name: string): string => {
+  const add = (key: string, name: string, sentAt?: string): string => {
     const version = { key, versionId: name };
     const id = deriveFileId(sha256Hex, version);
-    uploads.set({ ...version, id }, name);
+    uploads.set({ ...version, id, sentAt }, name);
     return id;
   };
   return { ...inbox, add };

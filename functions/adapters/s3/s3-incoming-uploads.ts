@@ -16,8 +16,9 @@ export function s3IncomingUploads(Bucket: string): Pick<UploadInbox, "list" | "r
   return {
     // Without script, a form that is used twice writes two versions of one key.
     list: (folder) =>
-      Array.fromAsync(listVersions(client, { Bucket, Prefix: `incoming/${folder}/` }), (version) => ({
+      Array.fromAsync(listVersions(client, { Bucket, Prefix: `incoming/${folder}/` }), ({ storedAt, ...version }) => ({
         ...version,
+        sentAt: storedAt,
         id: deriveFileId((text) => hash("sha256", text), version),
       })),
 

@@ -6,6 +6,7 @@ import { deriveFileId } from "#schemas/files/upload-key.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { inspectAndStoreUpload } from "./inspect-upload.ts";
 import { choosePdfCheck } from "./pending/check-on-arrival.ts";
+import { countOvertakenBatch } from "./pending/count-overtaken.ts";
 import { receiveOpinionScan } from "./receive-scan.ts";
 import { loadUploadDestination } from "./upload-destination.ts";
 
@@ -73,7 +74,8 @@ async function receiveDocument(
     ...(sentAt !== undefined && { sentAt }),
   };
   const received = { receivedAt: deps.clock.now(), removed: false, batch };
-  return destination.addFile({ id, nominationId, slot, ...received, ...inspection }, replaces);
+  const file = { id, nominationId, slot, ...received, ...inspection };
+  return destination.addFile(await countOvertakenBatch(deps, file, destination.files), replaces);
 }
 
 /** Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may be opened. */

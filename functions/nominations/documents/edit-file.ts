@@ -17,7 +17,8 @@ export async function editFile(
   const at = clock.now();
   await changeDraft({ nominations }, id, async (nomination) => {
     files = await nominations.listFiles(id);
-    const edit = parseFileEdit(form, files, { hasher, at });
+    const submitted = form.has("turn") ? await nominations.findDossier(id, nomination.dossierVersion) : undefined;
+    const edit = parseFileEdit(form, files, { hasher, at, lacksTurns: submitted !== undefined && !submitted.turns });
     const press = noteRemoval(nomination.press, form.get("remove"));
     const after = { ...nomination, ...(press && { press }), updatedAt: at };
     if (!edit) return press && { after, events: [] };

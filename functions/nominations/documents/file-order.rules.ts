@@ -15,7 +15,12 @@ export function filesOfVersion(
 ): AcceptedFile[] {
   const accepted = files.filter((file) => file.state === "accepted");
   const submitted = fileIds.flatMap((id) => accepted.find((file) => file.id === id) ?? []);
-  return submitted.map((file) =>
-    turns && turns[file.id] !== file.turned ? { ...file, turned: turns[file.id] } : file,
-  );
+  return submitted.map((file) => {
+    const turned = turns ? turns[file.id] : getFormerTurn(file);
+    return turned === file.turned ? file : { ...file, turned };
+  });
 }
+
+/** Returns how a photo was turned in a record from before format 20, which stores no turns. */
+export const getFormerTurn = ({ formerTurn, turned }: AcceptedFile): AcceptedFile["turned"] =>
+  formerTurn === 0 ? undefined : (formerTurn ?? turned);

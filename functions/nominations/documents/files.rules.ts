@@ -43,7 +43,12 @@ type FileEdit = {
   readonly changed: readonly DossierFile[];
 };
 
-type EditContext = { readonly hasher: (text: string) => string; readonly at: Instant };
+type EditContext = {
+  readonly hasher: (text: string) => string;
+  readonly at: Instant;
+  /** The dossier's last version is from before format 20, so the photo must remember how it stood there. */
+  readonly lacksTurns?: boolean;
+};
 
 /**
  * Parses `move={id}&to={page}`, `turn={id}&to={degrees}`, `restore={id}` or what `parseBasicEdit` takes into an edit; undefined when
@@ -57,7 +62,7 @@ export function parseFileEdit(
   const file = findEditedFile(form, files);
   if (form.has("restore")) return file && restoreFile(files, file, context);
   if (!file || file.removed) return undefined;
-  if (form.has("turn")) return turnPhoto(file, form.get("to"));
+  if (form.has("turn")) return turnPhoto(file, form.get("to"), context);
   if (!form.has("move")) return parseBasicEdit(form, files);
   const changed = movePage(files, file, Number(form.get("to")));
   return changed.length === 0 ? undefined : { kind: "file-moved", file, changed };
@@ -118,13 +123,14 @@ export function findRemoval(query: URLSearchParams, files: readonly DossierFile[
   return { file: file && isRestorable(files, file) ? file : undefined };
 }
 
-function turnPhoto(file: DossierFile, to: string | null): FileEdit | undefined {
+function turnPhoto(file: DossierFile, to: string | null, { lacksTurns }: EditContext): FileEdit | undefined {
   const degrees = ([0, 90, 180, 270] as const).find((option) => String(option) === to);
   if (file.state !== "accepted" || !isDisplayablePhoto(file) || degrees === undefined) return undefined;
   const { turned = 0, ...upright } = file;
   if (degrees === turned) return undefined;
   const changed = degrees === 0 ? upright : { ...upright, turned: degrees };
-  return { kind: "file-turned", file, changed: [changed] };
+  const former = lacksTurns ? { formerTurn: file.formerTurn ?? turned } : {};
+  return { kind: "file-turned", file, changed: [{ ...changed, ...former }] };
 }
 
 /** Browsers display every accepted kind of photo but HEIC. */

@@ -112,9 +112,6 @@ const maxFormAgeMs = 3600000;
 /** The requests that may still be answered, oldest first. There are several after a retry. */
 let openRequests = [];
 
-/** Names the last upload without an answer, which something on the way may still deliver. */
-let unanswered;
-
 let isLeaving = false;
 
 const dropRequests = () => {
@@ -160,6 +157,36 @@ const post = (url, fields, { onProgress, onSilence }) =>
     restartStallTimer(false);
   });
 
+/** Runs `use` on the device's storage. Where the browser refuses that, uploads work without it. */
+const withStorage = (use) => {
+  try {
+    return use(localStorage);
+  } catch (error) {
+    if (error instanceof DOMException) return undefined;
+    throw error;
+  }
+};
+
+/**
+ * Tracks a document's last upload without an answer, which something on the way may still deliver. It is stored only
+ * once it has stalled or its page is left, so that another tab does not give up an upload that still moves.
+ */
+const trackUnanswered = (form) => {
+  // The key begins with `incoming/{record}/{slot}`.
+  const name = `unanswered:${form.elements.key.value.split("/", 3).join("/")}`;
+  let upload;
+  const store = () => upload && withStorage((storage) => storage.setItem(name, upload));
+  addEventListener("pagehide", store);
+  return {
+    store,
+    read: () => upload ?? withStorage((storage) => storage.getItem(name)),
+    set: (latest) => {
+      upload = latest;
+      withStorage((storage) => storage.removeItem(name));
+    },
+  };
+};
+
 const createBatchId = () =>
   `f-${Array.from(crypto.getRandomValues(new Uint8Array(8)), (byte) => byte.toString(16).padStart(2, "0")).join("")}`;
 
@@ -186,6 +213,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   // The files that were chosen together, until all have arrived. A retry sends only those that did not.
   let batch;
   const prepared = new WeakMap();
+  const unanswered = trackUnanswered(form);
 
   const showStatus = (text) => {
     form.append(status);
@@ -225,6 +253,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   };
 
   const offerRetry = (text) => {
+    unanswered.store();
     stop(withUnsentNames(text));
     button.hidden = false;
     button.focus();
@@ -242,7 +271,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     // CORS blocks following S3's redirect to our origin, so the script navigates by itself.
     fields.set("success_action_redirect", "");
 
-    unanswered = `${batch.id}.${page.index}`;
+    unanswered.set(`${batch.id}.${page.index}`);
     return post(form.action, fields, {
       onSilence: () => offerRetry(silent),
       onProgress: (percent) => {
@@ -319,7 +348,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
       if (outcome === "overtaken" || page.isSent) return;
       if (outcome !== "sent") return offerRetry(form.dataset[outcome]);
       page.isSent = true;
-      unanswered = undefined;
+      unanswered.set(undefined);
       dropRequests();
     }
     showOutcome();
@@ -334,7 +363,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     }
     const pages = files.map((file, index) => ({ file, index, isSent: false }));
     // A renewed form would count the pages that have arrived as older files.
-    batch = { id: createBatchId(), pages, abandons: unanswered, returnTo: form.elements.success_action_redirect.value };
+    batch = {
+      id: createBatchId(),
+      pages,
+      abandons: unanswered.read(),
+      returnTo: form.elements.success_action_redirect.value,
+    };
   };
 
   const sendChosen = async () => {

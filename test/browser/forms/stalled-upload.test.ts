@@ -51,6 +51,28 @@ it("offers to send again after 60 seconds without progress", async () => {
   expect(await page.locator("form[data-upload] [role=status]").textContent()).toContain("Đang tải lên");
 });
 
+it("names a stalled upload as abandoned in the next one, also after a reload", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  page.on("dialog", (dialog) => void dialog.accept());
+  await page.route(stage.store, () => undefined);
+  await page.addInitScript(`{
+    const { send } = XMLHttpRequest.prototype;
+    XMLHttpRequest.prototype.send = function (body) {
+      window.sentKey = body.get("key");
+      send.call(this, body);
+    };
+  }`);
+  const sendFromNewPage = async () => {
+    await page.goto(`/nominations/${stage.nominations.draft}/files`);
+    await Promise.all([page.waitForRequest(isUpload), chooseFile(page)]);
+    return page.evaluate<string>("sentKey");
+  };
+
+  const stalledBatch = (await sendFromNewPage()).split("/").at(-1);
+  expect((await sendFromNewPage()).split("/not/")[1]).toBe(`${stalledBatch}.0`);
+});
+
 it("offers to send again if the renewal of an expired form stalls", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;

@@ -12,8 +12,10 @@ type Batch = NonNullable<DossierFile["batch"]>;
 export const isSameBatch = (a: DossierFile, b: DossierFile): boolean =>
   a.batch !== undefined && a.batch.formId === b.batch?.formId;
 
+type Sent = { readonly batch?: Pick<Batch, "sentAt"> | undefined };
+
 /** `sentAt` is cut to the second, so the rest of that second does not count as later. */
-export const wasSentBefore = ({ batch }: DossierFile, at: Instant | undefined): boolean =>
+export const wasSentBefore = ({ batch }: Sent, at: Instant | undefined): boolean =>
   batch?.sentAt !== undefined && at !== undefined && addSeconds(batch.sentAt, 1) <= at;
 
 /** Within one second, the order of the checks decides. */
@@ -36,15 +38,17 @@ export const isRepeatedUpload = (files: readonly Pick<DossierFile, "batch">[], u
   upload.size !== undefined &&
   files.some(({ batch }) => batch?.formId === upload.formId && batch.index === upload.index);
 
+/** Whether its sender gave an upload up, and chose this file instead. */
+export const abandonsUpload = ({ batch }: DossierFile, { formId, index }: Batch): boolean =>
+  batch?.abandons === `${formId}.${index}`;
+
 /** Whether a file came too late to be a page: it is a second copy, or its sender has moved on from it. */
 export function isObsolete(files: readonly DossierFile[], file: DossierFile): boolean {
   const { batch } = file;
   if (batch?.size === undefined) return false;
 
   const inSlot = files.filter(({ slot }) => slot === file.slot);
-  const wasAbandoned = inSlot.some(
-    (other) => other.batch?.abandons === `${batch.formId}.${batch.index}` && isEarlier(other, file),
-  );
+  const wasAbandoned = inSlot.some((other) => abandonsUpload(other, batch) && isEarlier(other, file));
   if (wasAbandoned || isRepeatedUpload(inSlot, batch)) return true;
 
   const accepted = inSlot.filter((other) => other.state === "accepted");

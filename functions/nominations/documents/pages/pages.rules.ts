@@ -1,8 +1,16 @@
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
-import { findPlaceInSentOrder, isObsolete, isSameBatch, mayComplete, wasSentBefore } from "./batches.rules.ts";
+import {
+  findPlaceInSentOrder,
+  isEarlier,
+  isObsolete,
+  isSameBatch,
+  mayComplete,
+  wasSentBefore,
+} from "./batches.rules.ts";
 import {
   asFinished,
   asRemoved,
+  countMissing,
   findUnfinishedPaper,
   finishIfWhole,
   heldPagesOf,
@@ -11,8 +19,8 @@ import {
 } from "./unfinished.rules.ts";
 
 /**
- * Returns the records to write when a checked file enters its slot. It becomes the last page, unless it replaces one or
- * a page that was sent later was checked first. A refused file replaces no page.
+ * Returns the records to write when a checked file enters its slot. It becomes the last page, unless it replaces one,
+ * makes up for a refused one, or a page that was sent later was checked first. A refused file replaces no page.
  */
 export function insertIntoSlot(files: readonly DossierFile[], file: DossierFile, replaces?: string): DossierFile[] {
   if (isObsolete(files, file)) return [asRemoved(file)];
@@ -44,13 +52,28 @@ function placePage(files: readonly DossierFile[], file: AcceptedFile, replaces?:
     return [...held.map(asRemoved), ...replaceAtOnce(pages, file)];
 
   const isSibling = (page: AcceptedFile) => file.batch?.size !== undefined && isSameBatch(page, file);
-  if (pages.some((page) => page.id === replaces || isSibling(page))) return addPage(pages, file, replaces);
+  if (pages.some((page) => page.id === replaces || isSibling(page))) return addPage(pages, file, { replaces });
 
   const startsVersion = replaces === "all" && !held.some(isSibling) && !completesPaper(files, file);
   if (startsVersion) return startVersion(pages, held, file);
 
   const joinsHeld = held.some((page) => isSibling(page) || !wasSentBefore(file, page.batch?.sentAt));
-  return joinsHeld ? addPage(held, { ...file, held: true }) : addPage(pages, file);
+  const version = joinsHeld ? held : pages;
+  const refused = findRefusedPage(files, version, file);
+  return addPage(version, joinsHeld ? { ...file, held: true } : file, { standsFor: refused });
+}
+
+/** Finds the refused page that a single file is sent for, if that page is all that its batch lacks. */
+function findRefusedPage(
+  files: readonly DossierFile[],
+  pages: readonly AcceptedFile[],
+  file: AcceptedFile,
+): DossierFile | undefined {
+  if ((file.batch?.size ?? 1) > 1 || countMissing(pages) !== 1) return undefined;
+  const counted = pages.filter(isCounted);
+  return files.find(
+    (other) => other.state === "refused" && counted.every((page) => isSameBatch(page, other)) && isEarlier(other, file),
+  );
 }
 
 /** Without script, and through the API, nobody says how many files follow, so the old pages cannot wait for them. */
@@ -73,7 +96,7 @@ function startVersion(
   file: AcceptedFile,
 ): DossierFile[] {
   const isLater = (page: AcceptedFile) => wasSentBefore(file, page.batch?.sentAt);
-  const expected = file.batch?.size ?? 1;
+  const expected = file.expected ?? file.batch?.size ?? 1;
   const later = [...pages, ...held].filter(isLater);
   const version = [file, ...later.filter((page) => !isSameFile(page, file))];
   return [
@@ -85,14 +108,24 @@ function startVersion(
 
 const isSameFile = (a: AcceptedFile, b: AcceptedFile): boolean => a.sha256 === b.sha256 && a.name === b.name;
 
+type Placement = {
+  readonly replaces?: string | undefined;
+  /** The refused page whose place it takes. */
+  readonly standsFor?: DossierFile | undefined;
+};
+
 /**
  * An upload replaces a page only on request, with two exceptions that lose nothing: the same file sent again, and a
  * generated document, which cannot be mixed with uploaded pages.
  */
-function addPage(pages: readonly AcceptedFile[], file: AcceptedFile, replaces?: string): DossierFile[] {
+function addPage(
+  pages: readonly AcceptedFile[],
+  file: AcceptedFile,
+  { replaces, standsFor }: Placement = {},
+): DossierFile[] {
   const replaced = pages.filter((page) => page.id === replaces || isSameFile(page, file) || page.confirmed);
   const occupant = replaced.find(({ id }) => id === replaces) ?? replaced[0];
-  const place = occupant ? pages.indexOf(occupant) : findPlaceInSentOrder(pages, file);
+  const place = occupant ? pages.indexOf(occupant) : findPlaceInSentOrder(pages, standsFor ?? file);
 
   const expected = findExpected(pages, file, replaced);
   const count = (page: AcceptedFile) =>

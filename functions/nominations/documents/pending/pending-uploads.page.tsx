@@ -59,16 +59,16 @@ export function PendingUploads({ status, action }: Props) {
             </p>
           ))}
           <p>{messages.lateNext}</p>
-            <form method="post" action={action ?? path}>
-              <CsrfField />
-              <input type="hidden" name="late" value="yes" />
-              {late.map(({ id }) => (
-                <input type="hidden" name="remove" value={id} />
-              ))}
-              <button class="plain" type="submit">
-                {messages.dismiss}
-              </button>
-            </form>
+          <form method="post" action={action ?? path}>
+            <CsrfField />
+            <input type="hidden" name="late" value="yes" />
+            {late.map(({ id }) => (
+              <input type="hidden" name="remove" value={id} />
+            ))}
+            <button class="plain" type="submit">
+              {messages.dismiss}
+            </button>
+          </form>
         </Notice>
       )}
     </>

@@ -3,9 +3,10 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
-import { parseUploadKey } from "#schemas/files/upload-key.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import { parseUploadKey, type UploadTarget } from "#schemas/files/upload-key.ts";
 import { planRefresh, type RecordedFile, type UploadStatus } from "../files.rules.ts";
-import { isRepeatedUpload } from "../pages/batches.rules.ts";
+import { abandonsUpload, isRepeatedUpload } from "../pages/batches.rules.ts";
 import { listUnfinishedPapers } from "../pages/unfinished.rules.ts";
 
 type InboxDeps = Pick<Deps, "uploadInbox">;
@@ -20,6 +21,10 @@ type UploadOwner = {
   /** Whether the record still takes files, or the only slot that does. */
   readonly isOpen: boolean | Slot;
 };
+
+/** Whether the record has another attempt to send this file, or the file for which it was given up. */
+const isSuperseded = (files: readonly DossierFile[], upload: UploadTarget): boolean =>
+  isRepeatedUpload(files, upload) || files.some((file) => file.state === "accepted" && abandonsUpload(file, upload));
 
 /** Compares a record's files with what S3 has received for it. */
 export async function loadUnrecordedUploads(
@@ -39,8 +44,7 @@ export async function loadUnrecordedUploads(
       const target = parseUploadKey(upload.key);
       const slot = target?.slot;
       const isPending = !dropped && takesFilesIn(slot);
-      // The other attempt to send this file is in the record.
-      if (!isPending && target && isRepeatedUpload(documents, target)) return [];
+      if (!isPending && target && isSuperseded(documents, target)) return [];
       const name = sanitiseFileName(await uploadInbox.readName(upload));
       return [{ id: upload.id, name, slot, isPending }];
     }),

@@ -7,6 +7,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import { ReusableSlot, type ReturnedPaper } from "#schemas/nominations/returned-paper.ts";
 import type { Digest } from "#schemas/primitives.ts";
+import { getFormerTurn } from "../file-order.rules.ts";
 import { pagesOf } from "../pages/unfinished.rules.ts";
 
 /** Only a reviewer's reasons name a paper, so a vote returns none. */
@@ -39,10 +40,9 @@ export function findReturnedPaper(
 ): ReturnedPaper | undefined {
   const content = listDigests(files, slot).join();
   const turns = listTurns(files, slot);
-  return returned.find(
-    (paper) =>
-      paper.slot === slot && paper.digests.join() === content && (paper.turns ?? turns).join() === turns.join(),
-  );
+  const isAsBefore = pagesOf(files, slot).every((page) => getFormerTurn(page) === page.turned);
+  const hasSameTurns = (paper: ReturnedPaper) => (paper.turns ? paper.turns.join() === turns.join() : isAsBefore);
+  return returned.find((paper) => paper.slot === slot && paper.digests.join() === content && hasSameTurns(paper));
 }
 
 const listTurns = (files: readonly DossierFile[], slot: ReusableSlot): string[] =>

@@ -190,14 +190,15 @@ describe("a removal", () => {
   });
 });
 
-it("says nothing of a late copy of a submitted file, and lets another late file be dismissed", async () => {
+it("says nothing of a late copy or an abandoned upload, and lets another late file be dismissed", async () => {
   const { upload, addUpload, ask, read, nominations } = await setUpDossier();
   const suffix = `/0/of/1/${anId("f", 7)}`;
-  await upload("1.png", { suffix });
+  await upload("1.png", { suffix: `${suffix}/not/f-0123456789abcdef.0` });
   const before = await read();
   await nominations.save({ before, after: { ...before, state: "closed", ending: "withdrawn" }, events: [] });
   const key = `incoming/${id}/minutes/${anId("f", 8)}`;
   addUpload(key + suffix, "lan-dau.png");
+  addUpload(`${key}/0/of/1/f-0123456789abcdef`, "lan-dau.png");
   const remove = addUpload(key, "khac.png");
 
   const { text } = await ask("show");
@@ -272,6 +273,24 @@ describe("a submitted version", () => {
       compareVersions(previous, await build(), await nominations.listFiles(id), []);
     expect(await compare(sideways)).toMatchObject([{ slot: "minutes", changes: [{ kind: "turns" }] }]);
     expect(await compare(await build())).toEqual([]);
+  });
+
+  it("that stores no turns still shows a photo as it stood, however often it is turned since", async () => {
+    const { withPages, ask, read, nominations } = await setUpDossier();
+    const [turn = ""] = await withPages("1.png");
+    await ask("files", { form: { turn, to: "90" } });
+    const before = await read();
+    const input = { nomination: before, at: "2022-10-03T03:00:00.000Z" };
+    const build = async () => buildDossierVersion({ ...input, files: await nominations.listFiles(id) }, sha256Hex);
+    const { turns: _turns, ...dossier } = await build();
+    await nominations.save({ before, after: { ...before, dossierVersion: 1 }, dossier, events: [] });
+
+    const changes = [];
+    for (const to of ["180", "0", "90"]) {
+      await ask("files", { form: { turn, to } });
+      changes.push(compareVersions(dossier, await build(), await nominations.listFiles(id), []).length);
+    }
+    expect(changes).toEqual([1, 1, 0]);
   });
 
   it("keeps its hash when it was hashed without a page order", () => {

@@ -4,12 +4,14 @@ import { parseBasicEdit } from "#functions/nominations/documents/files.rules.ts"
 import { exceededFileLimit, remainingSlotCapacity } from "#functions/nominations/documents/pages/limits.rules.ts";
 import { insertIntoSlot } from "#functions/nominations/documents/pages/pages.rules.ts";
 import { applyChanges, findUnfinishedPaper, pagesOf } from "#functions/nominations/documents/pages/unfinished.rules.ts";
+import { countOvertakenBatch } from "#functions/nominations/documents/pending/count-overtaken.ts";
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import { parseUploadKey } from "#schemas/files/upload-key.ts";
 import { hashNominationRecords } from "#schemas/rules/record-hashes.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aNominationInStage, anAcceptedFile } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
+import { uploadInboxInMemory } from "#test/support/upload-inbox.ts";
 
 const start = "2022-10-03T02:00:00.000Z";
 const owner = anId("n", 1);
@@ -108,6 +110,48 @@ describe("in every order of the checks", () => {
   });
 });
 
+describe("while other uploads wait for their checks", () => {
+  /** Checks `order` while all of `sent` are in the inbox, and reads the paper after each check. */
+  async function checkInTurn(before: readonly DossierFile[], sent: readonly Upload[], order: readonly Upload[]) {
+    const uploadInbox = uploadInboxInMemory();
+    const store = ({ file: { batch, name } }: Upload) => {
+      const { formId, index, size, sentAt } = batch!;
+      const key = `incoming/${owner}/minutes/${formId}/replace/all/${index}/of/${size}/${formId}`;
+      return uploadInbox.add(key, name, sentAt);
+    };
+    const ids = new Map(sent.map((upload) => [upload, store(upload)]));
+
+    let files = before;
+    const readings = [];
+    for (const upload of order) {
+      const file = await countOvertakenBatch({ uploadInbox }, { ...upload.file, id: ids.get(upload)! }, files);
+      files = check(files, [{ ...upload, file }]);
+      readings.push(read(files));
+    }
+    return readings;
+  }
+
+  it.each([
+    [4, ["a0 a1 b0 b1", undefined]],
+    [5, [old, 1]],
+  ])("a smaller replacement does not remove the old pages ahead of a cut one of %i", async (size, last) => {
+    const files = withOld();
+    const sent = [...choose("a", size, { arrive: 2, replaces: "all" }), ...choose("b", 2, { replaces: "all" })];
+    for (const order of listOrders(sent))
+      expect(await checkInTurn(files, sent, order)).toEqual([[old, size - 1], [old, size - 2], [old, size - 3], last]);
+  });
+
+  it("a whole replacement does not wait for a later one, nor a PDF for photos", async () => {
+    const files = withOld();
+    const first = choose("a", 1, { replaces: "all" });
+    const sent = [...first, ...choose("b", 3, { arrive: 1, replaces: "all" })];
+    expect(await checkInTurn(files, sent, first)).toEqual([["a0", undefined]]);
+
+    const pdf = choose("c", 1, { replaces: "all", isPdf: true });
+    expect(await checkInTurn(files, [...sent, ...pdf], pdf)).toEqual([["c0", undefined]]);
+  });
+});
+
 describe("an unfinished paper", () => {
   it("counts what a later batch lacks too", () => {
     const files = check([], [...choose("a", 3, { arrive: 2 }), ...choose("b", 3, { arrive: 1 })]);
@@ -118,6 +162,19 @@ describe("an unfinished paper", () => {
     const files = check([], choose("a", 4, { arrive: 2 }));
     expect(read(check(files, choose("a", 2)))).toEqual(["a0 a1", 2]);
     expect(read(check(files, choose("a", 4)))).toEqual(["a0 a1 a2 a3", undefined]);
+  });
+
+  it.each([
+    [0, "b0 a1 a2"],
+    [1, "a0 b0 a2"],
+    [2, "a0 a1 b0"],
+  ])("puts a new photo in the place of its refused page %i", (index, pages) => {
+    for (const replaces of ["", "all"]) {
+      const before = withOld();
+      const sent = choose("a", 3, { replaces });
+      const files = check(before, [...sent.with(index, refused(sent[index]!)), ...choose("b", 1)]);
+      expect(read(files)).toEqual([replaces ? pages : `${old} ${pages}`, undefined]);
+    }
   });
 
   it("keeps its count when its only page is swapped", () => {
