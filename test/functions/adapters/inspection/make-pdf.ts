@@ -35,6 +35,22 @@ export const makePdf = (bodies: PdfObjectBodies = {}, trailer = ""): Buffer => {
   return Buffer.concat(pieces);
 };
 
+/** Appends objects to a PDF with a cross-reference table, and keeps its trailer. */
+export function appendObjects(pdf: Buffer, bodies: PdfObjectBodies): Buffer {
+  let text = pdf.toString("latin1");
+  const [, entries = "", previous] = /trailer\s*<<([^]*)>>\s*startxref\s+(\d+)/u.exec(
+    text.slice(text.lastIndexOf("trailer")),
+  )!;
+
+  let rows = "";
+  for (const [number, body] of Object.entries(bodies)) {
+    rows += `${number} 1\n${String(text.length).padStart(10, "0")} 00000 n \n`;
+    text += `${number} 0 obj\n${body.toString("latin1")}\nendobj\n`;
+  }
+  const trailer = `<< ${entries.replaceAll(/\/(?:Prev|Size) \d+/gu, "")} /Size 100000 /Prev ${previous} >>`;
+  return Buffer.from(`${text}xref\n${rows}trailer\n${trailer}\nstartxref\n${text.length}\n%%EOF\n`, "latin1");
+}
+
 /** Builds the body of a PDF stream object. */
 export const makeStream = (dictionary: string, data: Buffer): Buffer =>
   Buffer.concat([

@@ -2,9 +2,9 @@
 
 import { PDFDocument } from "mupdf";
 import { describe, expect, it } from "vitest";
-import { makePdf, makeStream } from "../inspection/make-pdf.ts";
+import { appendObjects, makePdf, makeStream } from "../inspection/make-pdf.ts";
 import { findProblem, judgeCopy } from "./judge-copy.ts";
-import { appendObjects, appendSignature, flipByte } from "./office-signing.ts";
+import { appendSignature, flipByte } from "./office-signing.ts";
 
 const aPage = (contents: number) => `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents ${contents} 0 R >>`;
 const drawn = makePdf({

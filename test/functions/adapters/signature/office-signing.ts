@@ -16,6 +16,7 @@ import { oid } from "#functions/adapters/signature/certificates.ts";
 import { addSignaturePlaceholder } from "#functions/adapters/signature/signature-placeholder.ts";
 import { aCertificate, anRsaKey } from "#test/support/a-certificate.ts";
 import { editPage } from "../../decisions/external/papers.ts";
+import { appendObjects, type PdfObjectBodies } from "../inspection/make-pdf.ts";
 
 const authority = aCertificate({ name: "CA Thử nghiệm", authority: true });
 const key = anRsaKey();
@@ -48,24 +49,8 @@ export async function signWithToken(pdf: Uint8Array, token: Token = {}): Promise
   return bytes;
 }
 
-/** Appends objects to a PDF with a cross-reference table, and keeps its trailer. pdf-lib cannot update an encrypted PDF. */
-export function appendObjects(pdf: Buffer, bodies: Readonly<Record<number, string>>): Buffer {
-  let text = pdf.toString("latin1");
-  const [, entries = "", previous] = /trailer\s*<<([^]*)>>\s*startxref\s+(\d+)/u.exec(
-    text.slice(text.lastIndexOf("trailer")),
-  )!;
-
-  let rows = "";
-  for (const [number, body] of Object.entries(bodies)) {
-    rows += `${number} 1\n${String(text.length).padStart(10, "0")} 00000 n \n`;
-    text += `${number} 0 obj\n${body}\nendobj\n`;
-  }
-  const trailer = `<< ${entries.replaceAll(/\/(?:Prev|Size) \d+/gu, "")} /Size 100000 /Prev ${previous} >>`;
-  return Buffer.from(`${text}xref\n${rows}trailer\n${trailer}\nstartxref\n${text.length}\n%%EOF\n`, "latin1");
-}
-
 /** Appends `bodies` and a signature with SHA-256, which is object `number`. */
-export function appendSignature(pdf: Buffer, number: number, bodies: Readonly<Record<number, string>> = {}): Buffer {
+export function appendSignature(pdf: Buffer, number: number, bodies: PdfObjectBodies = {}): Buffer {
   const [room, slot] = [" ".repeat(30), `<${"0".repeat(4096)}>`];
   const signed = appendObjects(pdf, { ...bodies, [number]: `<< /Type /Sig /ByteRange [${room}] /Contents ${slot} >>` });
   const start = signed.lastIndexOf(slot);

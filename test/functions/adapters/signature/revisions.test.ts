@@ -5,7 +5,7 @@ import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy
 import { startCheckBudget } from "#functions/adapters/signature/revisions/check-budget.ts";
 import { isChangedAfterSigning } from "#functions/adapters/signature/revisions/compare-revisions.ts";
 import { openPdf } from "#functions/adapters/signature/revisions/pdf-revision.ts";
-import { makeObjectStream, makePdf, makeStream, type PdfObjectBodies } from "../inspection/make-pdf.ts";
+import { appendObjects, makeObjectStream, makePdf, makeStream, type PdfObjectBodies } from "../inspection/make-pdf.ts";
 
 const aPage = (entries: string) => `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] ${entries} >>`;
 const aForm = (operators: string, entries = "") => makeStream(entries, Buffer.from(operators));
@@ -79,6 +79,20 @@ describe("an update after the signature", () => {
   ])("is an edit if it %s", (_how, bodies) => {
     expect(isChanged(update(bodies))).toBe(true);
   });
+});
+
+it("an update is an edit if it changes the second of a page's streams, or turns a list into a form called ProcSet", () => {
+  const isEdit = (bodies: PdfObjectBodies) => {
+    const before = makePdf({
+      3: aPage("/Contents [4 0 R 5 0 R] /Resources << /XObject << /ProcSet 6 0 R >> >>"),
+      4: aForm("0 0 9 9 re f"),
+      5: aForm("0 0 1 1 re f"),
+      6: "[/PDF]",
+    });
+    return isChangedAfterSigning(openPdf(appendObjects(before, bodies), startCheckBudget()), [before.length], false);
+  };
+  const form = aForm("0 0 99 99 re f");
+  expect([{ 6: "[/Text]" }, { 5: form }, { 6: form }].map((bodies) => isEdit(bodies))).toEqual([false, true, true]);
 });
 
 it("an update is an edit if an object's header names another generation than its entry", () => {
