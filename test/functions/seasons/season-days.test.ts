@@ -14,6 +14,10 @@ beforeEach(async () => {
 });
 afterEach(() => deps.close());
 
+/** As the form is sent after its questions: these seasons end late, and nobody has pledged. */
+const confirmedForm = (fields: Record<string, string> = {}) =>
+  new URLSearchParams({ ...fields, dayAsked: fields["closes"] ?? "", warned: "none" });
+
 const requestDays = async (fields?: Record<string, string>, who = "desk", season = "nam-2022") =>
   parsePage(
     await serveSeasonEdit(
@@ -21,7 +25,7 @@ const requestDays = async (fields?: Record<string, string>, who = "desk", season
       aSignedInRequest(signedInAs(who), {
         method: fields ? "POST" : "GET",
         params: { season },
-        form: new URLSearchParams(fields),
+        form: confirmedForm(fields),
       }),
     ),
   );
@@ -89,7 +93,7 @@ it("confirms a change of the pledge setting by name", async () => {
 });
 
 it("lets the sweep announce a new last day if the request died after its save", async () => {
-  const form = new URLSearchParams({ closes: "2026-01-15", reason: "Các tỉnh đề nghị" });
+  const form = confirmedForm({ closes: "2026-01-15", reason: "Các tỉnh đề nghị" });
   const request = aSignedInRequest(signedInAs("desk"), { method: "POST", params: { season: "nam-2022" }, form });
   await cutOff(deps, "registry.saveEdit", (dying) => serveSeasonEdit(dying, request));
   await sweepLater(deps);
