@@ -205,7 +205,7 @@ async function recordMove(
   const act = { by: viewer.person, at: deps.clock.now(), ...explanation };
   const mark = action === "confirm" && (await markIfInRegistryFile(deps, entry));
   const moved = { ...entry, ...mark, state, [recordedAs]: act };
-  const actor = actorFromSeat(findOverseerSeat(viewer, scope) ?? seat);
+  const actor = actorFromSeat(findOverseerSeat(viewer, scope, entry) ?? seat);
   const correction = await prepareCorrection(deps, moved, actor);
   const next = { ...(correction?.entry ?? moved), state };
 

@@ -6,7 +6,7 @@ import { deadlineFacts } from "#schemas/rules/deadline.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
-import { findConfirmerSeat, toEntryCase } from "./earlier-award.rules.ts";
+import { findConfirmerSeat, isAllianceOwnEntry, nameWaitingWork, toEntryCase } from "./earlier-award.rules.ts";
 
 export function earlierAwardWork(
   { entry, unit, allianceId }: WorkRecords["earlierAward"],
@@ -16,12 +16,12 @@ export function earlierAwardWork(
   const since = (entry.sent ?? entry.entered).at;
   const due = dueAfterWorkingDays(since, earlierAwardWorkingDays);
   const province = { role: "reviewer", organisationId: allianceId ?? nationalAllianceId } as const;
-  const isForDesk = ["provincial-alliance", "national-alliance", "unit"].includes(unit.kind);
+  const isForDesk = ["national-alliance", "unit"].includes(unit.kind) || isAllianceOwnEntry(unit, entry);
   const successors = isForDesk ? [administratorSeat] : [deskSeat, administratorSeat];
   return [
     {
       kind: "earlierAward",
-      subject: { id: entry.id, name: entry.nominee },
+      subject: { id: entry.id, name: nameWaitingWork(entry) },
       responsible: [isForDesk ? deskSeat : province],
       takesOver: successors.map((seat) => ({ seat })),
       mayAct: (viewer) => findConfirmerSeat(viewer, { unit, allianceId }, entry) !== undefined,

@@ -18,9 +18,15 @@ export type UnitScope = { readonly unit: Organisation; readonly allianceId: stri
 export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
   findViewerSeat(viewer, ["officer"], unit.id) ?? findAllianceManagerSeat(viewer, allianceId);
 
-/** Returns the seat that oversees a unit's entries. An alliance does not oversee its own. */
-export const findOverseerSeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
-  unit.kind === "provincial-alliance" ? findDeskSeat(viewer) : findAllianceManagerSeat(viewer, allianceId);
+/** An alliance does not oversee its own entries, except for a person's line on a paper that its office recorded. */
+export function isAllianceOwnEntry(unit: Organisation, { nomineeKind, source, corrects }: EarlierAward): boolean {
+  const isPersonsLine = nomineeKind === "individual" && (source ?? corrects) !== undefined;
+  return unit.kind === "provincial-alliance" && !isPersonsLine;
+}
+
+/** Returns the seat that oversees an entry. */
+export const findOverseerSeat = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
+  isAllianceOwnEntry(scope.unit, entry) ? findDeskSeat(viewer) : findAllianceManagerSeat(viewer, scope.allianceId);
 
 export const toEntryCase = (entry: EarlierAward, { id, kind }: Organisation): Case => ({
   nominee: { kind: entry.nomineeKind, name: entry.nominee, organisationId: entry.organisationId },
@@ -30,7 +36,7 @@ export const toEntryCase = (entry: EarlierAward, { id, kind }: Organisation): Ca
 });
 
 const findJudgeSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
-  isOwnDeskCase(toEntryCase(entry, scope.unit), viewer) ? undefined : findOverseerSeat(viewer, scope);
+  isOwnDeskCase(toEntryCase(entry, scope.unit), viewer) ? undefined : findOverseerSeat(viewer, scope, entry);
 
 /**
  * Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors, who
@@ -79,3 +85,7 @@ export const summariseEntry = (entry: EarlierAward, unit: Organisation): string 
 /** Selects the waiting lines that one tick confirms with an entry. A correction has no such tick. */
 export const selectConfirmable = ({ corrects }: EarlierAward, lines: readonly PaperLine[]): PaperLine[] =>
   corrects ? [] : lines.filter(({ mayConfirm }) => mayConfirm);
+
+/** Names what waits for confirmation. One line stands for all that were recorded with it. */
+export const nameWaitingWork = ({ source, number, nominee }: EarlierAward): string =>
+  source ? `Các tên trong Quyết định số ${number}` : nominee;

@@ -71,6 +71,7 @@ function EntryTable(props: { readonly rows: readonly Row[]; readonly caption: st
           <div>
             {labelNominee({ name: entry.nominee, position: entry.namesake })}
             {unit && unit.name !== entry.nominee && <span class="facts">{unit.name}</span>}
+            {unit && entry.source && <span class="facts">{messages.withOthers}</span>}
           </div>
         ),
         state: <EntryStateTag entry={entry} />,

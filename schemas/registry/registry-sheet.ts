@@ -30,6 +30,7 @@ const ImportFact = z.enum([
 export const ImportLine = z.object({
   /** In the order of the preview. */
   kind: z.enum([
+    "not-cooperative",
     "renamed",
     "ended-unit",
     "ended-seat",
@@ -132,6 +133,8 @@ export const RegistryImport = z.object({
     .optional(),
   /** What the reader skipped or converted. */
   notes: z.array(TableNote).readonly().optional(),
+  /** The choices that were sent with the file. Set if it left out a company, so that it can be sent again. */
+  choices: z.array(z.tuple([z.string(), z.string()])).optional(),
   /** Whether new officers are notified by email. */
   tells: z.boolean(),
   state: z.enum(["checked", "counted"]),

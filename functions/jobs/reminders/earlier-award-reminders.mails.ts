@@ -1,3 +1,4 @@
+import { nameWaitingWork } from "#functions/earlier-awards/earlier-award.rules.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
@@ -43,7 +44,7 @@ export function earlierAwardReminderMail(
   const mail = buildMail(to, {
     id: `${entry.id}-${kind}-${number}-${to.id}`,
     kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
-    subject: `${topic}: ${entry.nominee}`,
+    subject: `${topic}: ${nameWaitingWork(entry)}`,
     blocks: [
       paragraph(body),
       {
@@ -56,5 +57,5 @@ export function earlierAwardReminderMail(
 
   const row =
     kind === "passed-on" ? { summary: messages[kind].summary } : { summary: `${topic}.`, taskSubjectId: entry.id };
-  return holdForDigest(mail, { rowName: entry.nominee, ...row });
+  return holdForDigest(mail, { rowName: nameWaitingWork(entry), ...row });
 }

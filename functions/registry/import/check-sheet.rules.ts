@@ -8,6 +8,7 @@ import { validateCells } from "./check-cells.rules.ts";
 import { checkDuplicates } from "./check-duplicates.rules.ts";
 import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identify-unit.rules.ts";
 import { mergeRow } from "./merge-row.rules.ts";
+import { isOtherKind } from "./other-kinds.rules.ts";
 import {
   parseMonthFirst,
   parseSheetDate,
@@ -48,10 +49,10 @@ export function validateSheet(rows: readonly SheetRow[], snapshot: RegistrySnaps
     const report: ReportError = (column, problem) => {
       rowErrors.push({ cell: row.at(column), found: row[column], problem });
     };
-    const { change, question, rowLines } = validateRow(row, context, report);
+    const { change, question, rowLines, isLeftOut = false } = validateRow(row, context, report);
     if (hasMonthFirstDate && isValidInBothOrders(row.until)) report("until", "until-order");
 
-    invalidCells.push(...rowErrors.toSorted(compareByColumn));
+    if (!isLeftOut) invalidCells.push(...rowErrors.toSorted(compareByColumn));
     lines.push(...rowLines);
     if (question) questions.set(question.field, question);
     if (change && rowErrors.length === 0) changes.push(change);
@@ -85,6 +86,8 @@ type RowResult = {
   readonly change?: RowChange;
   readonly question: IdentityQuestion | undefined;
   readonly rowLines: readonly ImportLine[];
+  /** The row is no cooperative, so its cells need not be valid. */
+  readonly isLeftOut?: boolean;
 };
 
 function validateRow(row: SheetRow, context: SheetContext, report: ReportError): RowResult {
@@ -99,6 +102,8 @@ function validateRow(row: SheetRow, context: SheetContext, report: ReportError):
   // A merged unit counts as ended, even if its last day has not passed yet.
   const hasEnded = unit?.hasEnded === true || stored?.mergedInto !== undefined;
   if (hasEnded) return { question, rowLines: [{ ...nameLine, kind: "ended-unit" }] };
+  if (!stored && isOtherKind(row, known.answers))
+    return { question, rowLines: [{ ...nameLine, kind: "not-cooperative" }], isLeftOut: true };
 
   const base = stored ?? { ...facts, id: known.nextUnitId(), from: known.today, predecessors: [], sample: false };
   const { organisation, lines } = mergeRow(row, base, known);

@@ -51,6 +51,7 @@ export type SheetProblem =
   | "unprintable"
   | "until-order"
   | "busy"
+  | "not-cooperative"
   | "officers"
   | "email"
   | "email-judges"

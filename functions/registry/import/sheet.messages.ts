@@ -80,6 +80,8 @@ export const sheetMessages = defineMessages({
       "until-early": "Ngày này trước ngày đơn vị có trong danh bạ; ghi ngày sau đó",
       "until-order":
         "Trong bảng có ngày ghi tháng trước, nên ô này hiểu được hai cách; ghi ngày trước, tháng sau, dạng 31/12/2026",
+      "not-cooperative":
+        "Công ty, tổ hợp tác bị bỏ qua nên khối thiếu đơn vị này. Muốn vẫn thêm, ghi “Hợp tác xã” ở cột “Loại”",
       busy: "Đơn vị còn hồ sơ đang xét; xóa ngày này, chờ có kết quả hoặc rút hồ sơ trước",
       officers:
         "Mỗi địa chỉ thư cần một họ tên ở cột “Cán bộ lập hồ sơ” hoặc “Người đại diện”, tối đa 120 ký tự, cách nhau bằng dấu chấm phẩy; tối đa 10 người",
@@ -197,6 +199,8 @@ export const sheetMessages = defineMessages({
       "until-early": "This is before the unit was added to the registry; enter a later date",
       "until-order":
         "Another date in the sheet has the month first, so this one is ambiguous; put the day first, as in 31/12/2026",
+      "not-cooperative":
+        "A company or cooperative group is skipped, so its bloc lacks it. To add it anyway, write “Hợp tác xã” under “Loại”",
       busy: "The unit has nominations in progress; remove this date, wait for them to finish or withdraw them first",
       officers:
         "Each email address needs a name under “Cán bộ lập hồ sơ” or “Người đại diện”, of at most 120 characters, separated by semicolons; at most 10 people",

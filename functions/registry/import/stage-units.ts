@@ -4,7 +4,7 @@ import { readGuard } from "#functions/platform/request-cache.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import type { RegistryImportChange, UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
+import type { ImportLine, RegistryImportChange, UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { hasNominationsInProgress } from "../organisations/managed-provinces.ts";
@@ -13,6 +13,7 @@ import { registryMessages } from "../registry.messages.ts";
 import { checkSheetBlocs, summariseBlocs } from "./check-sheet-blocs.ts";
 import { validateSheet, countSheetChanges, type RowChange } from "./check-sheet.rules.ts";
 import type { IdentityQuestion } from "./identify-unit.rules.ts";
+import { listUploadChoices } from "./other-kinds.rules.ts";
 import { splitCellList, type SheetRow, type InvalidSheetCell } from "./read-sheet.rules.ts";
 import type { RegistrySnapshot } from "./sheet-lookups.rules.ts";
 import { maxOfficersNotified } from "./sheet.messages.ts";
@@ -67,7 +68,8 @@ export async function stageUnits(deps: StageUnitsDeps, viewer: Viewer, upload: U
 
   // Checked last, because a row that was left out would make its bloc look too small.
   const { blocs, wrong: blocCells, lines: blocLines } = await checkSheetBlocs(deps, changes, year);
-  if (blocCells.length > 0) return { wrong: blocCells, questions };
+  const leftOut = lines.filter(({ kind }) => kind === "not-cooperative");
+  if (blocCells.length > 0) return { wrong: [...blocCells, ...listLeftOutMembers(rows, leftOut)], questions };
 
   const summary = summariseChanges(changes);
   const staged = {
@@ -77,6 +79,7 @@ export async function stageUnits(deps: StageUnitsDeps, viewer: Viewer, upload: U
     by: viewer.person.id,
     ...summary,
     ...(notes.length > 0 && { notes }),
+    ...(leftOut.length > 0 && { choices: listUploadChoices(upload.answers, year, upload.homeProvince) }),
     ...(blocs.length > 0 && { blocs: await summariseBlocs(deps, blocs, changes) }),
   };
   const mailContext = summary.tells ? { day: today, publicUrl: deps.publicUrl } : undefined;
@@ -86,6 +89,14 @@ export async function stageUnits(deps: StageUnitsDeps, viewer: Viewer, upload: U
 
   await deps.registrySheets.save(staged, [...unitChanges, ...blocs.map(toBlocChange)], [...lines, ...blocLines]);
   return { id };
+}
+
+/** A bloc may be invalid only because a company that leads or fills it was left out. */
+function listLeftOutMembers(rows: readonly SheetRow[], leftOut: readonly ImportLine[]): InvalidSheetCell[] {
+  const cells = new Set(leftOut.map(({ cell }) => cell));
+  return rows
+    .filter((row) => row.bloc !== "" && cells.has(row.at("name")))
+    .map((row) => ({ cell: row.at("name"), found: row.name, problem: "not-cooperative" }));
 }
 
 /** Loads what the rows are validated against. */

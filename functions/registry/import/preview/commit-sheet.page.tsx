@@ -17,6 +17,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { maxOfficersNotified, sheetMessages } from "../sheet.messages.ts";
 import { commitSheetForm } from "./commit-form.rules.ts";
 import { type ImportLinePage, ImportLines } from "./import-lines.page.tsx";
+import { OtherKindsForm } from "./other-kinds.page.tsx";
 
 type Props = {
   readonly sheet: RegistryImport;
@@ -54,6 +55,7 @@ export function CommitSheetPage({ sheet, lines, form: posted, stale = false }: P
       <TableNotes notes={sheet.notes} />
       <ImportCounts sheet={sheet} />
       <ImportLines {...lines} />
+      {!isDone && <OtherKindsForm choices={sheet.choices} lines={lines.items} />}
       <WithoutOfficerNotice sheet={sheet} />
       <ImportedBlocs sheet={sheet} />
       {counts.officers > 0 && (

@@ -22,10 +22,15 @@ export const importLineMessages = defineMessages({
       leader: "Cụm trưởng",
       deputy: "Cụm phó",
     } satisfies Readonly<Record<NonNullable<ImportLine["fact"]>, string>>,
+    asCooperative: "Muốn vẫn ghi là hợp tác xã, đánh dấu tên rồi chọn lại tệp",
     kinds: {
       renamed: {
         title: "Đổi tên",
         hint: "Hồ sơ, cán bộ và thành tích đi theo tên mới. Nếu không phải đổi tên, hãy sửa tệp rồi gửi lại.",
+      },
+      "not-cooperative": {
+        title: "Bỏ qua: công ty, tổ hợp tác",
+        hint: "Danh bạ không có các loại hình này. Nếu thêm, đơn vị được ghi và thống kê là hợp tác xã.",
       },
       "ended-unit": {
         title: "Bỏ qua: đơn vị đã sáp nhập hoặc ngừng hoạt động",
@@ -126,10 +131,15 @@ export const importLineMessages = defineMessages({
       leader: "Leader",
       deputy: "Deputy leader",
     },
+    asCooperative: "To file one as a cooperative anyway, tick it and choose the file again",
     kinds: {
       renamed: {
         title: "Renamings",
         hint: "Dossiers, officers and awards follow the new name. If the unit was not renamed, correct the file and upload it again.",
+      },
+      "not-cooperative": {
+        title: "Skipped: companies and cooperative groups",
+        hint: "The registry has no such kinds. If you add one, it is filed and counted as a cooperative.",
       },
       "ended-unit": {
         title: "Skipped: the unit has merged or ended",
