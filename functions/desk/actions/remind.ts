@@ -6,6 +6,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { manualReminderMail } from "#functions/work/digest/daily-digest.mails.ts";
+import { loadRevisingUnits } from "#functions/work/digest/load-revising-units.ts";
 import { wasRemindedToday } from "#functions/work/stalls/help.rules.ts";
 import { recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -104,9 +105,13 @@ async function buildReminderMails(
 
   const named = [...(await mapInBatches(spent, (nomination) => planReminder(deps, nomination))).flat(), ...due];
   const people = new Map(due.flatMap((plan) => plan.people.map((person) => [person.id, person])));
+  const units = await loadRevisingUnits(
+    deps,
+    named.map(({ work }) => work),
+  );
   const mails = [...people.values()].map((to) => {
     const mail = manualReminderMail(
-      { id: mailIdFor(to), to, publicUrl: deps.publicUrl, now: deps.clock.now() },
+      { id: mailIdFor(to), to, publicUrl: deps.publicUrl, now: deps.clock.now(), units },
       named
         .filter((plan) => isAsked(plan, to.id))
         .map(({ work }) => ({ ...work, total, hasMore: total !== undefined })),

@@ -35,7 +35,8 @@ async function saveMark(deps: PlaceDeps, before: Nomination, group: Cluster, isF
   const now = deps.clock.now();
   const after = isFull ? addNoPlaceMark(before, now) : removeNoPlaceMark(before, now);
   const buildMail = isFull ? noPlaceMail : placeAddedMail;
-  const mails = await buildMailsForRevisers(deps, after, (context) => buildMail(context, group.name));
+  const unit = await deps.registry.findOrganisation(before.ownerId);
+  const mails = await buildMailsForRevisers(deps, after, (context) => buildMail({ ...context, unit }, group.name));
 
   const saved = await saveEdit(deps, { before, after, events: [], stage, mails });
   await deps.mailer.sendQueued(...mails);

@@ -7,14 +7,14 @@ import {
   nominationPageButton,
   withoutDueDate,
 } from "#functions/nominations/dossier/nomination.mails.ts";
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
-import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
+import { describeLastChance } from "#functions/nominations/dossier/nomination.messages.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { formatLongDate } from "#schemas/values/dates.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 
-export function noPlaceMail(context: NominationMailContext, groupName: string): Mail {
+type PlaceMailContext = NominationMailContext & { readonly unit: Organisation | undefined };
+
+export function noPlaceMail(context: PlaceMailContext, groupName: string): Mail {
   const { nomination } = context;
   const subject = `Đã hết suất, không cần bổ sung hồ sơ: ${nomination.nominee.name}`;
   return buildNominationMail(context, "no-place", String(nomination.version), subject, [
@@ -24,13 +24,13 @@ export function noPlaceMail(context: NominationMailContext, groupName: string): 
     paragraph(
       "Ông/bà vẫn nộp lại được, nhưng hồ sơ chỉ được bình xét nếu có thêm suất. Nếu có thêm suất khi hồ sơ còn chờ bổ sung, ông/bà sẽ nhận được thư báo và hạn mới.",
     ),
-    ...describeLapseDay(nomination),
+    ...buildLastChanceBlocks(context),
     nominationFactsBlock(withoutDueDate(context)),
     nominationPageButton(context, "Xem hồ sơ"),
   ]);
 }
 
-export function placeAddedMail(context: NominationMailContext, groupName: string): Mail {
+export function placeAddedMail(context: PlaceMailContext, groupName: string): Mail {
   const { nomination } = context;
   const subject = `Có thêm suất, cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`;
   return buildNominationMail(context, "place-added", String(nomination.version), subject, [
@@ -39,11 +39,11 @@ export function placeAddedMail(context: NominationMailContext, groupName: string
     ),
     nominationFactsBlock(withoutDueDate(context)),
     nominationPageButton(context, "Mở hồ sơ để bổ sung"),
-    ...describeLapseDay(nomination),
+    ...buildLastChanceBlocks(context),
   ]);
 }
 
-function describeLapseDay(nomination: Nomination): MailBlock[] {
-  const day = findLapseDay(nomination);
-  return day ? [paragraph(nominationMessages.vi.lapsesAfter(formatLongDate(day, "vi")))] : [];
+function buildLastChanceBlocks({ nomination, unit }: PlaceMailContext): MailBlock[] {
+  const lastChance = describeLastChance(nomination, unit, "vi");
+  return lastChance === undefined ? [] : [paragraph(lastChance)];
 }

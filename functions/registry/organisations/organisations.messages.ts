@@ -57,7 +57,7 @@ export const organisationMessages = defineMessages({
       "Tên hoặc mã số đăng ký của đơn vị nhận sáp nhập, trong cùng tỉnh. Khen thưởng của đơn vị này được ghi tiếp ở trang khen thưởng của đơn vị đó. Hồ sơ được trả lại cũng chuyển sang đó để bổ sung.",
     reason: "Lý do",
     reasonHint: "Ví dụ: đổi tên theo giấy đăng ký ngày 12/10/2026. Lý do được ghi vào nhật ký.",
-    ended: (day: string) => `Đã ngừng hoạt động sau ngày ${day}`,
+    ended: (day: string) => `Ngừng hoạt động sau ngày ${day}`,
     people: "Người giữ vai trò",
     nobody: "Chưa có ai. Hãy ghi thêm cán bộ lập hồ sơ, để đơn vị đăng nhập và nộp hồ sơ được.",
     role: "Vai trò",

@@ -23,7 +23,7 @@ export const searchMessages = defineMessages({
     firstAwardees: (shown: number, total: number) =>
       `Đây là ${shown} trong ${total} hồ sơ. Xin mở quyết định để xem đủ danh sách.`,
     formerly: (names: string) => `Tên cũ: ${names}`,
-    mergedInto: (name: string) => `Đã sáp nhập vào ${name}.`,
+    mergedInto: (name: string) => `Đơn vị nhận sáp nhập: ${name}.`,
     noOfficer: "Đơn vị chưa có cán bộ lập hồ sơ.",
     dossiers: "Xem hồ sơ của đơn vị",
     holds: (name: string) => `Hồ sơ đang ở chỗ ${name}`,
@@ -49,7 +49,7 @@ export const searchMessages = defineMessages({
     firstAwardees: (shown, total) =>
       `These are ${shown} of ${withCount(total, "dossier")}. Open the decision for the whole list.`,
     formerly: (names) => `Formerly: ${names}`,
-    mergedInto: (name) => `Merged into ${name}.`,
+    mergedInto: (name) => `Its successor is ${name}.`,
     noOfficer: "The unit has no officer.",
     dossiers: "See the unit’s dossiers",
     holds: (name) => `Dossiers held by ${name}`,

@@ -37,18 +37,13 @@ import {
 } from "./held-notices.mails.ts";
 import type { DigestPart, DigestRow } from "./row-lists.mails.ts";
 import { relinkBody, withTaskSubject } from "./stored-notice.rules.ts";
-import { buildTaskRows } from "./task-rows.mails.ts";
+import { buildTaskRows, type RowFacts } from "./task-rows.mails.ts";
 
 /** Builds the id of a person's daily digest email. One id per person and day makes sending idempotent. */
 export const dailyDigestId = (personId: string, day: LocalDate): string =>
   `daily-${personId}-${day.replaceAll("-", "")}`;
 
-type Addressed = {
-  readonly id: string;
-  readonly to: Person;
-  readonly publicUrl: string;
-  readonly now: Instant;
-};
+type Addressed = RowFacts & { readonly id: string; readonly to: Person };
 
 /** Builds a person's daily digest from their work and held emails. Undefined if there is nothing to send. */
 export function buildDailyDigestMail(
@@ -71,7 +66,7 @@ function buildWorkMail(facts: Addressed, digest: DailyDigest, held: readonly Mai
 
   const list = selectTaskList(digest, requests, now);
   const unlisted = requests.filter((request) => !list.news.some((task) => isAskedBy(task, request)));
-  const rows = [...buildTaskRows(list, publicUrl, now), ...unlisted.map((one) => buildRequestRow(one, publicUrl))];
+  const rows = [...buildTaskRows(list, facts), ...unlisted.map((one) => buildRequestRow(one, publicUrl))];
 
   const topic = chooseTopic(digest);
   const named = topic.kind === "review" && digest.reviews.length > 1 ? findOnly(topic.dossiers) : undefined;
@@ -127,7 +122,7 @@ export function manualReminderMail(facts: Addressed, waiting: readonly ListedWor
   );
   // The total is the seat's, and says nothing about one of several groups.
   const work = groups.length > 1 ? groups.map((group) => ({ ...group, total: undefined })) : groups;
-  const rows = buildTaskRows({ rows: work, news: work.flatMap(({ tasks }) => tasks), arrivals: [] }, publicUrl, now);
+  const rows = buildTaskRows({ rows: work, news: work.flatMap(({ tasks }) => tasks), arrivals: [] }, facts);
 
   const only = findOnly(waiting);
   const parts: DigestPart[] = [

@@ -17,6 +17,7 @@ import {
   listRecentNews,
   selectDailyDigest,
 } from "./daily-digest.rules.ts";
+import { loadRevisingUnits } from "./load-revising-units.ts";
 import { selectOutdatedNews } from "./outdated-news.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
@@ -158,7 +159,11 @@ async function sendDailyDigest(
   const digest = selectDailyDigest(rows, last, now);
   const toldIds = collectQueuedNoticeIds(unsent, digest);
   const held = allHeld.filter((one) => !outdated.includes(one) && !toldIds.has(one.id));
-  const mail = buildDailyDigestMail({ id, to, publicUrl, now }, digest, held);
+  const units = await loadRevisingUnits(
+    deps,
+    rows.flatMap(({ tasks }) => tasks),
+  );
+  const mail = buildDailyDigestMail({ id, to, publicUrl, now, units }, digest, held);
   if (mail) await mailer.send({ ...mail, heldIds: held.map(({ id }) => id), recentNews: listRecentNews(rows, now) });
   return mail !== undefined;
 }

@@ -1,6 +1,5 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
-import { findLapseDay } from "#functions/nominations/dossier/return.rules.ts";
+import { describeLastChance } from "#functions/nominations/dossier/nomination.messages.ts";
 import { submittedListId } from "#functions/nominations/people-list/people-list.rules.ts";
 import { buildReviewPath, urgencyForDueDate } from "#functions/nominations/stages/waiting.rules.ts";
 import type { MailRow } from "#functions/platform/mails/mail-body.ts";
@@ -8,22 +7,31 @@ import { workLabels } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { dueOf, isLate, sortByDeadline, type Task, type TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { linkTokenPlaceholder } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { findCause, findCouncilNote, rowTitle, shorten, subjectName } from "../row-text.rules.ts";
 import { isDossierWork, type TaskList } from "./daily-digest.rules.ts";
 import type { DigestRow } from "./row-lists.mails.ts";
 
+export type RowFacts = {
+  readonly publicUrl: string;
+  readonly now: Instant;
+  /** The units of the returned dossiers. */
+  readonly units: readonly Organisation[];
+};
+
 /** Builds a row for each dossier, people list and group of other work, earliest deadline first. */
-export function buildTaskRows({ rows, news, arrivals }: TaskList, publicUrl: string, now: Instant): DigestRow[] {
+export function buildTaskRows({ rows, news, arrivals }: TaskList, facts: RowFacts): DigestRow[] {
+  const { publicUrl, now } = facts;
   const dossiers = rows.filter(isDossierWork).flatMap(({ tasks }) => tasks);
   const hasOlderDossiers = dossiers.some((task) => !arrivals.includes(task));
   const entries = rows.flatMap((row) => (isDossierWork(row) ? splitByDossier(row) : row));
   const hasNews = ({ tasks }: TaskRow) => tasks.some((task) => news.includes(task));
 
   return sortByDeadline(entries).map((entry) => ({
-    ...(isDossierWork(entry) ? describeDossier(entry, now) : describeOtherWork(entry)),
+    ...(isDossierWork(entry) ? describeDossier(entry, facts) : describeOtherWork(entry)),
     url: publicUrl + findPath(entry),
     deadline: describeDeadline(entry, now),
     council: findCouncilNote(entry, "vi"),
@@ -43,12 +51,13 @@ function splitByDossier({ tasks, hasMore }: TaskRow): TaskRow[] {
   );
 }
 
-function describeDossier(row: TaskRow, now: Instant): Omit<DigestRow, "hasNews"> {
+function describeDossier(row: TaskRow, { now, units }: RowFacts): Omit<DigestRow, "hasNews"> {
   const { kind, subject, nomination, tasks, hasMore } = row;
   const { name, award } = subject;
   const [act] = workLabels.vi[kind];
   const size = hasMore ? undefined : tasks.length;
-  const lapseDay = kind === "revision" && nomination ? findLapseDay(nomination) : undefined;
+  const unit = units.find(({ id }) => id === nomination?.ownerId);
+  const lastChance = kind === "revision" && nomination ? describeLastChance(nomination, unit, "vi") : undefined;
   return {
     list: kind,
     // Ten reminders would otherwise hide every new dossier from a program.
@@ -57,7 +66,7 @@ function describeDossier(row: TaskRow, now: Instant): Omit<DigestRow, "hasNews">
     name: tasks.length > 1 ? nameAmong(nomination?.nominee.name ?? name, size, "người") : name,
     names: tasks.map((task) => task.nomination?.nominee.name ?? task.subject.name),
     detail: award === undefined ? act : `${act} · ${decisionCaption({ award }, "vi")}`,
-    notes: lapseDay ? [nominationMessages.vi.lapsesAfter(formatLongDate(lapseDay, "vi"))] : [],
+    notes: lastChance === undefined ? [] : [lastChance],
   };
 }
 

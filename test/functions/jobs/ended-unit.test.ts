@@ -5,6 +5,7 @@ import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { verifyNominations } from "#functions/audit/verify/verify-nominations.ts";
 import { loadOwnAwardeeIds } from "#functions/decisions/awardees/own-awardees.ts";
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
+import { sendReminders } from "#functions/desk/actions/remind.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
@@ -13,6 +14,7 @@ import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-s
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
+import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -108,6 +110,19 @@ describe("a dossier that its unit submitted on its last day", () => {
       expect(text?.replaceAll("\n", " ")).toContain(
         "chỉ hoạt động đến hết thứ Hai, 10/10/2022. Nếu đến lúc đó vẫn chưa nộp lại, đề nghị kết thúc.",
       );
+  });
+
+  it("is promised no more time by a reminder or the daily email", async () => {
+    await editUnit("htx-po-ko", lastDay);
+    await deps.nominate(1);
+    await returnDossier();
+
+    await sendReminders(deps, [await deps.nomination(1)], signedInAs("desk").seats[0]!);
+    await sendDailyDigestNow(deps, signedInAs("hoa").person);
+
+    const [, reminder, digest] = listMailsTo("hoa");
+    for (const mail of [reminder, digest])
+      expect(mail?.text.replaceAll(/\s+/gu, " ")).toContain("chỉ hoạt động đến hết thứ Hai, 10/10/2022");
   });
 
   it("stays with its unit through that day, and goes on if it is not returned", async () => {

@@ -92,6 +92,15 @@ it("sends one email, which names the day of the lapse, and no reminder", async (
   expect(listMails()).toMatchObject([{ kind: "no-place", text: expect.stringContaining("10/11/2022") }]);
 });
 
+it("names the unit's last day instead, if that comes first", async () => {
+  const unit = await deps.registry.findOrganisation("htx-po-ko");
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [{ ...unit, until: "2022-10-31" }] }));
+
+  await losePlace();
+
+  expect(listMails()).toMatchObject([{ kind: "no-place", text: expect.stringContaining("31/10/2022") }]);
+});
+
 it("reminds of a flag's draft only while its cluster has a flag left", async () => {
   await awardFlag();
   const season = (await deps.registry.findSeason("nam-2022"))!;

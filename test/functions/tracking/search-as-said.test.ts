@@ -69,7 +69,7 @@ describe("searching, in order", { shuffle: false }, () => {
       ["HTX Cư Mgar", "Cư M’gar"],
       ["HTX vận tải Thành Công", "vận tải hành khách"],
       ["chè Rạng Đông", "HTX Bình Minh"],
-      ["HTX mây tre", "Đã sáp nhập vào HTX Bình Minh"],
+      ["HTX mây tre", "Đơn vị nhận sáp nhập: HTX Bình Minh"],
       ["Liên minh Kon Tum", "Hồ sơ đang ở chỗ Y Lan"],
       ["LMHTX tỉnh kontum", "Y Lan, Liên minh HTX tỉnh Kon Tum"],
       ["0600123456", "đan len Hoa Mai"],

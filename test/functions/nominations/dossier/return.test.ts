@@ -447,7 +447,10 @@ describe("the last day", () => {
     const now = "2022-10-26T02:00:00.000Z";
     const dossier = { nomination: await deps.read(), stage: await deps.nominations.findStage(id, 2) };
     const to = signedInAs("hoa").person;
-    const reminder = manualReminderMail({ id: "mail", to, publicUrl: "", now }, listWork("dossier", dossier, now));
+    const reminder = manualReminderMail(
+      { id: "mail", to, publicUrl: "", now, units: [] },
+      listWork("dossier", dossier, now),
+    );
     for (const { text } of [deps.mails.find(({ kind }) => kind === "returned")!, await deps.ask("show"), reminder])
       expect(text.replaceAll(/\s+/gu, " ")).toContain(lapseWarning);
     expect(reminder.text).not.toContain("giữ nguyên");

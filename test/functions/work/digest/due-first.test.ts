@@ -33,7 +33,7 @@ it("asks again for a group only if a newcomer brings its deadline forward", () =
 
 it("gives the earliest deadline in the subject of the desk's reminder", () => {
   const to = { id: "hoa", name: "Lê Thị Hoa", email: "hoa@mau.example" };
-  const facts = { id: "reminder-hoa", to, publicUrl: "https://suyton.example", now: morning(21) };
+  const facts = { id: "reminder-hoa", to, publicUrl: "https://suyton.example", now: morning(21), units: [] };
   expect(manualReminderMail(facts, [oldest, dueFirst]).subject).toContain("có hồ sơ quá hạn 20/10/2022");
 });
 

@@ -38,7 +38,7 @@ export function aTask(kind: Task["kind"], number: number, fields: Partial<Task> 
 export function digestOf(held: readonly Mail[], tasks: readonly Task[] = []): Mail {
   const digest = selectDailyDigest(groupTasks(tasks, now), { at: "2022-10-10T01:00:00.000Z" }, now);
   const records = held.map((mail) => buildPendingMailRecord({ ...mail }, now));
-  return buildDailyDigestMail({ id: "daily-hoa", to, publicUrl, now }, digest, records)!;
+  return buildDailyDigestMail({ id: "daily-hoa", to, publicUrl, now, units: [] }, digest, records)!;
 }
 
 export const layOut = (mail: Mail) => withMailLayout(mail, "024 0000 0000", `${publicUrl}/privacy`);
