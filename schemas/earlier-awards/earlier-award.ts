@@ -50,7 +50,7 @@ export const EarlierAward = z.object({
       }),
       /** Its confirmation gives its number and date to every granted line that cites `before.paper`. */
       wholePaper: z.literal(true).optional(),
-      /** Its confirmation gives the alliance's own decision this number, and the entry's date. */
+      /** Its confirmation gives the alliance's own decision this number, and the entry's code and date. */
       renumbers: DecisionNumber.optional(),
       /** Who recorded the line, if it still waited and its corrector could not have confirmed it. */
       recorder: Act.optional(),

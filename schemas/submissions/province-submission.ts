@@ -53,6 +53,8 @@ export type SubmissionEntry = z.infer<typeof SubmissionEntry>;
 /** A correction of the number and date under which a paper was filed. */
 const Renumbering = z.object({
   number: DecisionNumber,
+  /** Set if it differs from the filed one. */
+  issuerCode: NonEmptyString.optional(),
   date: LocalDate,
   reason: NonEmptyString,
   proposed: z.object({ by: Account, at: Instant }),
@@ -82,6 +84,8 @@ export const ProvinceSubmission = z.object({
    * numbers a paper after it is signed (Nghị định 30/2020/NĐ-CP, Article 15).
    */
   number: DecisionNumber.optional(),
+  /** The `LM` of `03/QĐ-LM`. Absent for the usual one, so read it through `getIssuerCode`. */
+  issuerCode: NonEmptyString.optional(),
   /** Its drawn PDF prints no number or date. No hash covers it, because a migration added it to sent papers. */
   wasDrawnBlank: z.literal(true).optional(),
   /** While the paper is blank, this is the day of its drawing. */
@@ -122,7 +126,7 @@ export const ProvinceSubmission = z.object({
   /** The correction that awaits a second person from the `asked` seat. A decision's waits as a line's correction. */
   renumbering: Renumbering.extend({ asked: Seat }).optional(),
   /**
-   * The last confirmed correction. `number` and `date` stay as filed, because the dossiers' chains hash them. Read it
+   * The last confirmed correction. `number`, `issuerCode` and `date` stay as filed, because the dossiers' chains hash them. Read it
    * through `getStandingNumber`.
    */
   renumbered: Renumbering.extend({
@@ -134,12 +138,12 @@ export const ProvinceSubmission = z.object({
 });
 export type ProvinceSubmission = z.infer<typeof ProvinceSubmission>;
 
-type NumberFields = Pick<ProvinceSubmission, "date" | "number">;
+type NumberFields = Pick<ProvinceSubmission, "date" | "issuerCode" | "number">;
 
-/** Returns a paper's number and date as they stand after any correction. */
+/** Returns a paper's number, code and date as they stand after any correction. */
 export function getStandingNumber(paper: NumberFields & Pick<ProvinceSubmission, "renumbered">): NumberFields {
   const { number, date } = paper.renumbered ?? paper;
-  return { number, date };
+  return { number, issuerCode: paper.renumbered?.issuerCode ?? paper.issuerCode, date };
 }
 
 /** Whether a paper still lacks its number and date. */

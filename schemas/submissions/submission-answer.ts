@@ -128,6 +128,7 @@ export const AwaitedAnswer = z.object({
   kind: z.literal("decision").optional(),
   addressee: NonEmptyString.optional(),
   number: DecisionNumber.optional(),
+  issuerCode: NonEmptyString.optional(),
   /** Names a blank decision, which has no number. */
   awardees: z.object({ first: NonEmptyString, count: PositiveInt }).optional(),
   since: Instant,

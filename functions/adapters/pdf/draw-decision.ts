@@ -1,4 +1,3 @@
-import { provincialDecisionCode } from "#schemas/catalogue/documents/letter-templates.ts";
 import { signingCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { Appendix, DecisionDocument } from "#schemas/documents/document.ts";
 import {
@@ -8,6 +7,7 @@ import {
   formatNumberLine,
   punctuateList,
 } from "#schemas/rules/paper-wording.rules.ts";
+import { isProvincialDecisionCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { type BodyStyle, tighterStyles, usualStyle } from "./decision-styles.ts";
 import { layoutLetterhead, layoutTitle, layoutRecipients, layoutSignatureColumn } from "./decree-parts.ts";
 import { fullWidth, mm } from "./drawing/measures.ts";
@@ -49,7 +49,7 @@ export async function drawDecision(content: DecisionDocument, images: SealImages
 function formatTitle({ number, code, mode }: DecisionDocument): string {
   if (number !== null) return `Quyết định ${formatNumberLine(number, code).replace("Số: ", "số ")}`;
 
-  const isNumberedAfterSigning = mode === "external" || code === provincialDecisionCode;
+  const isNumberedAfterSigning = mode === "external" || isProvincialDecisionCode(code);
   return `${isNumberedAfterSigning ? "" : "Dự thảo "}Quyết định …/${code}`;
 }
 

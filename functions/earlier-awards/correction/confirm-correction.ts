@@ -21,6 +21,7 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { findNextInLine } from "../paper-lines.ts";
+import { readCorrectedNumber } from "./correction.rules.ts";
 
 type ConfirmDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "publicUrl" | "registry" | "submissions">;
 
@@ -105,11 +106,14 @@ function buildNumberChange(
   entry: EarlierAward,
   { by, as, at }: SubmissionAnswer["recorded"],
 ): NumberChange | undefined {
-  const { corrects, date, entered } = entry;
+  const { corrects, entered } = entry;
   if (corrects?.renumbers === undefined || isSamePaper(entry, citeSubmission(before))) return undefined;
 
+  const corrected = readCorrectedNumber(before, entry);
+  if (!corrected) throw new Error(`Correction ${entry.id} cites no number of a decision`);
+
   const proposed = { by: Account.parse(entered.by), at: entered.at };
-  const renumbering = { number: corrects.renumbers, date, reason: entered.reason ?? "", proposed };
+  const renumbering = { ...corrected, reason: entered.reason ?? "", proposed };
   return { before, after: applyRenumbering(before, renumbering, { by: Account.parse(by), as, at }), at };
 }
 

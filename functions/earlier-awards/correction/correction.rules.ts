@@ -1,16 +1,21 @@
 import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
+import { parsePaperNumber } from "#functions/nominations/province-submission/paper-number.rules.ts";
 import {
   citeLine,
   formatSubmissionNumber,
 } from "#functions/nominations/province-submission/province-submission.rules.ts";
-import { renumberingFields } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+import {
+  type PaperNumber,
+  renumberingFields,
+} from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
@@ -28,6 +33,13 @@ export const asksPaper = ({ granted }: AnsweredLine): boolean => granted !== und
 export function citeCorrectedPaper(entry: EarlierAward, submission: ProvinceSubmission): NumberAndDate {
   const { number, date, corrects } = entry;
   return corrects?.renumbers !== undefined && isOpenEntry(entry) ? { number, date } : citeLine(submission, entry);
+}
+
+/** Reads the number and code that a correction gives the alliance's own decision, from the number as it is cited. */
+export function readCorrectedNumber(submission: ProvinceSubmission, cited: NumberAndDate): PaperNumber | undefined {
+  const { number, issuerCode } = parsePaperNumber(cited.number, submission);
+  if (number === undefined) return undefined;
+  return { number, ...issuerCodeIfDifferent(issuerCode, submission), date: cited.date };
 }
 
 /** Whether a correction of a whole paper has yet to reach a line that cites `cited`. */
@@ -76,7 +88,7 @@ export function correctionForm(
 function decisionFields(language: Language, submission: ProvinceSubmission, today: LocalDate) {
   const { number, date } = renumberingFields(language, submission, today);
   return {
-    number: field.refine(number, (typed) => ({ value: formatSubmissionNumber({ ...submission, number: typed }) })),
+    number: field.refine(number, (typed) => ({ value: formatSubmissionNumber({ ...submission, ...typed }) })),
     date,
   };
 }

@@ -1,11 +1,8 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
-import {
-  citeLine,
-  citeSubmission,
-  getSubmissionCode,
-} from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findRenumberingObstacle } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
 import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
+import type { PaperNumber } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { findSenderSeat, selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -16,11 +13,10 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import { type DecisionNumber, Id, type Language } from "#schemas/primitives.ts";
+import { Id, type Language } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { parseDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
@@ -32,7 +28,7 @@ import { describeLines, loadLinesCiting } from "../paper-lines.ts";
 import { buildCorrection, type Change, findRecordedLine, type RecordedLine } from "./build-correction.ts";
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
-import { asksPaper, correctionForm } from "./correction.rules.ts";
+import { asksPaper, correctionForm, readCorrectedNumber } from "./correction.rules.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
@@ -75,13 +71,14 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         if (open) return { ...refuse(correctionMessages[language].alreadyOpen), status: 409 };
         if (changesNothing(recorded, wording)) return refuse(correctionMessages[language].unchanged);
 
-        const renumbers = findNewDecisionNumber(submission, wording);
-        const obstacle = renumbers && (await findRenumberingObstacle(deps, submission, { number: renumbers, date }));
+        const newNumber = findNewDecisionNumber(submission, wording);
+        const obstacle = newNumber && (await findRenumberingObstacle(deps, submission, newNumber));
         if (obstacle) return { errors: { number: renumberingMessages[language].problems[obstacle] } };
 
         // The form asks only if the paper has other awards, which a decision's number always reaches.
         const isForWholePaper = others.length === 0 || wholePaper;
         const entered = { by: viewer.person, at: deps.clock.now(), reason };
+        const renumbers = newNumber?.number;
         const entry = await buildCorrection(deps, recorded, { ...wording, entered, isForWholePaper, renumbers });
         const duplicate = await findRecordedDuplicate(deps, entry, recorded.entries);
         if (duplicate) return refuse(describeDuplicate(duplicate, language));
@@ -110,10 +107,10 @@ async function loadOtherLines(
   );
 }
 
-/** Returns the number of the alliance's own decision, if a correction changes that or its date. */
-function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording): DecisionNumber | undefined {
+/** Returns the number of the alliance's own decision, if a correction changes that, its code or its date. */
+function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording): PaperNumber | undefined {
   if (submission.kind !== "decision" || isSamePaper(wording, citeSubmission(submission))) return undefined;
-  return parseDecisionNumber(wording.number, [getSubmissionCode(submission)]).number;
+  return readCorrectedNumber(submission, wording);
 }
 
 function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {

@@ -13,7 +13,13 @@ import { normaliseMerit } from "../achievement-report/merit.rules.ts";
 import { refuseContradictions } from "../people-list/contradictions.rules.ts";
 import { drawAndStore, type DrawDeps } from "../province-submission/draw/draw-and-store.ts";
 import { listOwnSubmissions, type SenderRequest } from "../province-submission/sender.ts";
-import { findLatestStatute, headingFields, suggestDate } from "../province-submission/submission-forms.rules.ts";
+import {
+  chooseNumberAndCode,
+  findLatestStatute,
+  headingFields,
+  suggestDate,
+  suggestIssuerCode,
+} from "../province-submission/submission-forms.rules.ts";
 import { getSubmissionMessages } from "../province-submission/submission.messages.ts";
 import { checkListRows, createUnitFinder, listEmployerIds } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
@@ -54,6 +60,7 @@ async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own:
   const signer = (draft ?? existing[0])?.signer;
   const form = defineListForm(pageContext.language, own, today).blank({
     number: draft?.number?.toString(),
+    issuerCode: suggestIssuerCode(draft, existing, alliance.id),
     sharedMerit: draft?.sharedMerit,
     date: suggestDate(draft, today),
     signer: signer?.name,
@@ -103,9 +110,10 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   // A skipped row or column could hold someone's name or merit.
   if (notes.length > 0) return show({ lines }, 200);
 
-  const { signer, signsAs, sharedMerit = "", ...head } = form.values;
+  const { number, issuerCode, signer, signsAs, sharedMerit = "", ...head } = form.values;
   const result = await drawAndStore(deps, {
     ...head,
+    ...chooseNumberAndCode(number, issuerCode),
     kind: "decision",
     alliance,
     season,
@@ -124,16 +132,17 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
     : show({ lines, linesError: unprintableText(nameCharacters(result.characters), result.text) });
 }
 
-function defineListForm(language: Language, { alliance, season, existing }: OwnSeason, today: LocalDate) {
+function defineListForm(language: Language, { alliance, season, existing, draft }: OwnSeason, today: LocalDate) {
   const messages = commendationMessages[language];
   const statute = findLatestStatute(existing, alliance.id);
+  const issuerCode = suggestIssuerCode(draft, existing, alliance.id);
   return defineForm(
     language,
     {
       sharedMerit: field.optional(
         field.line({ label: messages.sharedMerit, hint: messages.sharedMeritHint, maxChars: maxMeritChars }),
       ),
-      ...headingFields(language, today, { kind: "decision", statute }),
+      ...headingFields(language, today, { kind: "decision", issuerCode, statute }),
     },
     ({ number, date = today }) => ({
       date: number !== undefined && date < `${season.year}-01-01` && messages.dateTooEarly(season.year),

@@ -1,5 +1,4 @@
 import { formatFigure } from "#functions/platform/pure/number-input.ts";
-import { submissionLetterTemplates } from "#schemas/catalogue/documents/letter-templates.ts";
 import { getReportOutline } from "#schemas/catalogue/documents/outlines.ts";
 import type { LetterDocument, LetterSection } from "#schemas/documents/letter-document.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -12,6 +11,7 @@ import { letterMessages } from "./letter.messages.ts";
 import {
   buildSignatureFields,
   formatNomineeLine,
+  getLetterTemplate,
   type SubmissionDocumentInput,
   toLetterParagraphs,
   wordNomineeLine,
@@ -36,7 +36,7 @@ export function buildAchievementReport(facts: SubmissionDocumentInput): LetterDo
   const about = answered.filter(({ question }) => question.key === "about");
   const achievements = answered.filter((answer) => !about.includes(answer));
 
-  const form = submissionLetterTemplates[owner.kind];
+  const form = getLetterTemplate(facts);
   const isPerson = nomination.nominee.kind === "individual";
   return {
     issuer: [owner.name.toLocaleUpperCase("vi")],

@@ -14,11 +14,12 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
+import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
 import { buildReturnNotice } from "./return-notice.rules.ts";
 
-const dependencies = [providers.nominations, providers.drawLetter, providers.registry];
+const dependencies = [providers.nominations, providers.drawLetter, providers.registry, providers.submissions];
 
 /** Generates the PDF notice for one return of a dossier, on demand from the stored records. */
 export async function printReturnNotice(
@@ -36,7 +37,7 @@ export async function printReturnNotice(
 }
 
 async function loadReturnNotice(
-  { nominations, registry }: Pick<Deps, "nominations" | "registry">,
+  { nominations, registry, submissions }: Pick<Deps, "nominations" | "registry" | "submissions">,
   nomination: Nomination,
   stageSeq: number,
 ) {
@@ -55,11 +56,14 @@ async function loadReturnNotice(
   if (!season || !owner || !alliance || !reviewedVersion) return undefined;
 
   const cluster = clusterId === undefined ? undefined : await registry.findCluster(clusterId, season.year);
+  const isByProvince = returned.stage === "province-review" || returned.stage === "dispatch";
+  const papers = isByProvince ? await submissions.listByAlliance(alliance.id) : [];
   return buildReturnNotice({
     nomination,
     season,
     owner: asOf(owner, answeredAt),
     alliance: asOf(alliance, answeredAt),
+    issuerCode: findLatestIssuerCode(papers, alliance.id, answeredAt),
     cluster: cluster && asOf(cluster, answeredAt).name,
     returned,
     revision,

@@ -9,6 +9,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { isProvincial, getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { nameNominee } from "#schemas/rules/registry/nominee-name.rules.ts";
+import { withIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { formatOfficialDate, toLocalDate } from "#schemas/values/dates.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
 import { readReturnReasons } from "../dossier/return.rules.ts";
@@ -21,6 +22,8 @@ type ReturnNoticeInput = {
   readonly season: Pick<Season, "kind" | "year">;
   readonly owner: Pick<Organisation, "calledBefore" | "name">;
   readonly alliance: Pick<Organisation, "name" | "province">;
+  /** The alliance's own code on the day of the return. */
+  readonly issuerCode?: string | undefined;
   /** Name of the cluster; needed only for a return by its vote. */
   readonly cluster: string | undefined;
   /** The stage that returned the dossier, with its answer. */
@@ -61,7 +64,7 @@ export function buildReturnNotice(facts: ReturnNoticeInput): LetterDocument | un
     ...(form.parent !== undefined && { parent: [form.parent] }),
     issuer: form.issuer ? [...form.issuer] : [issuerName(facts).toLocaleUpperCase("vi")],
     number: null,
-    code: form.code,
+    code: withIssuerCode(form.code, facts.issuerCode),
     place: form.place ?? facts.alliance.province,
     date: toLocalDate(answeredAt),
     kind: messages.kind,

@@ -10,6 +10,7 @@ import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { type WordedUnit, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
+import { withIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate, formatOfficialDateTime } from "#schemas/values/dates.ts";
 import { standardLegalBases, stateLegalBases } from "./bases.rules.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
@@ -27,6 +28,8 @@ export type SubmissionDocumentInput = {
   readonly owner: Pick<Organisation, "id" | "joining"> & WordedUnit;
   /** Name of the appraising alliance. */
   readonly alliance: string;
+  /** Set if the owner is a provincial alliance: the code of its own papers. */
+  readonly issuerCode?: string | undefined;
   /** The letter cites the regulations in force on this day. */
   readonly day: LocalDate;
   /** Defaults to the catalogue. */
@@ -59,11 +62,17 @@ export const buildSignatureFields = (
         },
       };
 
+/** Returns the code and signatory's title of the owner's letter. */
+export function getLetterTemplate({ owner, issuerCode }: SubmissionDocumentInput) {
+  const { code, title } = submissionLetterTemplates[owner.kind];
+  return { code: withIssuerCode(code, issuerCode), title };
+}
+
 /** Builds the letter with which a cooperative submits a nomination. */
 export function buildSubmissionLetter(facts: SubmissionDocumentInput): LetterDocument {
   const { nomination, season, owner, alliance, day } = facts;
   const { award, nominee } = nomination;
-  const form = submissionLetterTemplates[owner.kind];
+  const form = getLetterTemplate(facts);
   const to = owner.id === nomination.allianceId ? nameSuperior(nomination) : alliance;
   const grant = formatGrantPhrase({ award, year: season.year, day }, season.kind);
   const attachments = getAward(award).required.filter((slot) => slot !== "submission-letter");

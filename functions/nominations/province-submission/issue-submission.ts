@@ -11,6 +11,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
 import { getStandingNumber, isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSignedOnDrawnFile, type SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -32,7 +33,9 @@ import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { downloadWordPaper, printCertificates, redrawCertificates, type RedrawDeps } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage, type ListedNominee } from "./issue-submission.page.tsx";
+import { issuerCodeMessages } from "./issuer-code.messages.ts";
 import {
+  getSubmissionCode,
   listEmployerIds,
   pinUploads,
   type SubmissionPart,
@@ -134,15 +137,20 @@ async function serveIssueForm(
     form: defineIssueForm(deps, request, submission),
     show: (state, status) =>
       showDrawn(deps, request, { ...shown, form: state, problem: isWrong ? uploadProblem : undefined }, status),
-    save: async ({ how, number = submission.number, date = submission.date }, posted) => {
+    save: async ({ how, number: typed, date = submission.date }, posted) => {
       if (hasUnsettledUploads(shown.uploadStatus)) return showDrawn(deps, request, { ...shown, form: posted }, 409);
 
       const isBlank = isBlankPaper(submission);
-      const numbered = { ...submission, number, date };
+      const { language } = request.pageContext;
+      const otherCode = issuerCodeIfDifferent(typed?.issuerCode, submission);
+      if (otherCode.issuerCode !== undefined && shown.signatures && isSignedOnDrawnFile(shown.signatures))
+        return { errors: { number: issuerCodeMessages[language].printed(getSubmissionCode(submission)) } };
+
+      const numbered = { ...submission, number: typed?.number ?? submission.number, ...otherCode, date };
       const problem =
         uploadProblem && preventsIssue(uploadProblem, how) ? uploadProblem : await findConflict(deps, numbered);
       if (isBlank && problem === "number-taken")
-        return { errors: { number: getSubmissionMessages(request.pageContext.language).blank.numberTaken } };
+        return { errors: { number: getSubmissionMessages(language).blank.numberTaken } };
       if (problem) return showDrawn(deps, request, { ...shown, form: posted, problem }, 422);
 
       const paper = isBlank ? await redrawCertificates(deps, numbered) : submission;

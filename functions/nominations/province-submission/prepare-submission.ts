@@ -13,7 +13,13 @@ import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { loadOverview } from "./load-overview.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";
 import type { SenderRequest } from "./sender.ts";
-import { findLatestStatute, prepareForm, suggestDate } from "./submission-forms.rules.ts";
+import {
+  chooseNumberAndCode,
+  findLatestStatute,
+  prepareForm,
+  suggestDate,
+  suggestIssuerCode,
+} from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 /**
@@ -35,14 +41,15 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
   const statute = findLatestStatute(group.existing, alliance.id);
   const draft = findDraftToRedraw(group, query.get("draft"));
   const draftedIds = draft && collectDossierIds([draft]);
-  const paper = { kind, allianceId: alliance.id, earliestDate: season.opens, statute, draftedIds };
+  const issuerCode = suggestIssuerCode(draft, group.existing, alliance.id);
+  const paper = { kind, allianceId: alliance.id, issuerCode, earliestDate: season.opens, statute, draftedIds };
   const namesakesUnits = await loadNamesakesUnits(deps, awaiting);
   // Mail scanners send forms as they are served. With a signer, this one would draw a blank paper and replace a draft.
   const latest = request.through === "session" ? overview.submissions[0] : undefined;
 
   return serveForm(request, {
     form: prepareForm(pageContext.language, awaiting, today, paper, namesakesUnits),
-    defaults: { ...suggestInput(group, draft, latest), date: suggestDate(draft, today), statute },
+    defaults: { ...suggestInput(group, draft, latest), date: suggestDate(draft, today), issuerCode, statute },
     render: (form) =>
       SubmissionsPage({ ...props, preparing: { group, form }, isChosen: group.season.id === query.get("season") }),
     save: (values) => drawSubmission(deps, request, group, values),
@@ -106,7 +113,7 @@ async function drawSubmission(
   deps: DrawDeps,
   { pageContext }: SenderRequest,
   { alliance, season, kind, awaiting, existing }: AwaitingGroup,
-  { signer, signsAs, listed, ...head }: ValuesOf<typeof prepareForm>,
+  { number, issuerCode, signer, signsAs, listed, ...head }: ValuesOf<typeof prepareForm>,
 ) {
   const messages = getSubmissionMessages(pageContext.language, kind).prepare;
   const chosen = awaiting.filter(({ id }) => listed.includes(id));
@@ -115,6 +122,7 @@ async function drawSubmission(
 
   const result = await drawAndStore(deps, {
     ...head,
+    ...chooseNumberAndCode(number, issuerCode),
     alliance,
     season,
     kind,

@@ -1,10 +1,9 @@
 import { type AwardCode, getAward, isNationalAward } from "#schemas/catalogue/awards.ts";
-import { provincialDecisionCode, submissionLetterTemplates } from "#schemas/catalogue/documents/letter-templates.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
+import { type CodedPaper, getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { getStandingNumber, ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import {
   type AnsweredLine,
@@ -19,14 +18,14 @@ import type {
 import { digestWithout } from "#schemas/values/audit-chain.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 
-type Numbered = Pick<ProvinceSubmission, "kind" | "number"> & { readonly allianceId?: string };
+type Numbered = Pick<ProvinceSubmission, "kind" | "number"> & CodedPaper;
+
+/** Returns the first part of a paper's code, which names its kind. */
+export const getKindCode = ({ kind }: Pick<Numbered, "kind">): string => (kind === "decision" ? "QĐ" : "TTr");
 
 /** Returns the code that is printed after a submission's number. */
-export function getSubmissionCode({ kind, allianceId }: Omit<Numbered, "number">): string {
-  if (kind === "decision") return provincialDecisionCode;
-  const issuer = allianceId === nationalAllianceId ? "national-alliance" : "provincial-alliance";
-  return submissionLetterTemplates[issuer].code;
-}
+export const getSubmissionCode = (paper: Omit<Numbered, "number">): string =>
+  `${getKindCode(paper)}-${getIssuerCode(paper)}`;
 
 /** Formats a submission's number as printed: `07/TTr-LMHTX`. A blank paper has a gap for the clerk. */
 export const formatSubmissionNumber = (submission: Numbered): string =>

@@ -1,17 +1,20 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
-import { type DecisionNumber, type Language, Line, type LocalDate } from "#schemas/primitives.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { type Language, Line, type LocalDate } from "#schemas/primitives.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
+import { findLatestIssuerCode, getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { isBlankPaper, maxSubmissionEntries, ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findUnprintableTexts } from "#schemas/values/printable.ts";
-import { paperNumberField } from "./paper-number.rules.ts";
+import { issuerCodeMessages } from "./issuer-code.messages.ts";
+import { issuerCodeField, paperNumberField, type TypedNumber } from "./paper-number.rules.ts";
 import { getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages, type SubmissionMessages } from "./submission.messages.ts";
 
-type Paper = Pick<ProvinceSubmission, "kind"> & {
+type Paper = Pick<ProvinceSubmission, "issuerCode" | "kind"> & {
   readonly allianceId?: string;
   /** A paper on dossiers cannot be older than their season. A decision from a typed list can. */
   readonly earliestDate?: LocalDate;
@@ -25,17 +28,24 @@ type Paper = Pick<ProvinceSubmission, "kind"> & {
 export const findLatestStatute = (newestFirst: readonly ProvinceSubmission[], allianceId: string): string | undefined =>
   newestFirst.find((one) => one.kind === "decision" && one.allianceId === allianceId)?.statute;
 
+/** A paper that is drawn again keeps its code, and a new one follows the last that was filed. */
+export const suggestIssuerCode = (
+  draft: ProvinceSubmission | undefined,
+  papers: readonly ProvinceSubmission[],
+  allianceId: string,
+): string => (draft?.allianceId === allianceId ? getIssuerCode(draft) : findLatestIssuerCode(papers, allianceId));
+
 /** A numbered paper that is drawn again keeps its date, which stands beside that number in the office's register. */
 export const suggestDate = (draft: ProvinceSubmission | undefined, today: LocalDate): LocalDate =>
   draft && !isBlankPaper(draft) ? draft.date : today;
 
 /**
- * The number, date and signer, which every paper has, and the rules that a decision cites. An empty number draws a blank
+ * The number, code, date and signer, which every paper has, and the rules that a decision cites. An empty number draws a blank
  * paper, whose date is today whatever its field holds.
  */
 export function headingFields(language: Language, today: LocalDate, paper: Paper) {
   const messages = getSubmissionMessages(language, paper.kind).prepare;
-  const hint = messages.numberHint(getSubmissionCode(paper));
+  const hint = messages.numberHint;
   const number = paperNumberField({ label: messages.number, hint, error: messages.numberError }, paper);
   const date = field.date({
     label: messages.date,
@@ -44,7 +54,8 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
     max: today,
   });
   return {
-    number: field.ifEmpty<DecisionNumber | undefined>(undefined, number),
+    number: field.ifEmpty<TypedNumber | undefined>(undefined, number),
+    issuerCode: issuerCodeField(language, paper),
     date: {
       ...date,
       read: (input, name) =>
@@ -70,6 +81,16 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
     ),
   };
 }
+
+/** Returns a new paper's number and code. A code that is typed after the number wins over its own field. */
+export const chooseNumberAndCode = (typed: TypedNumber | undefined, issuerCode: string | undefined) => ({
+  number: typed?.number,
+  issuerCode: typed?.issuerCode ?? issuerCode,
+});
+
+/** Tells a province how to give a signed copy's code, if that is not the paper's. */
+export const explainOtherCode = (language: Language, paper: Paper): string =>
+  paper.allianceId === nationalAllianceId ? "" : issuerCodeMessages[language].otherOnCopy(getSubmissionCode(paper));
 
 /** The decision adds the opening words and the punctuation, which a clerk may have copied too. */
 function trimCitation(text: string): string | undefined {
@@ -132,7 +153,8 @@ export function issueForm(language: Language, submission: ProvinceSubmission, to
   const { prepare, blank, issue } = getSubmissionMessages(language, submission.kind);
   const { how, ways } = issue;
   const isBlank = isBlankPaper(submission);
-  const numberTexts = { label: prepare.number, hint: blank.numberHint, error: prepare.numberError };
+  const hint = `${blank.numberHint} ${explainOtherCode(language, submission)}`.trim();
+  const numberTexts = { label: prepare.number, hint, error: prepare.numberError };
   const dateTexts = { label: prepare.date, hint: blank.dateHint };
   return defineForm(language, {
     number: field.when(isBlank, paperNumberField(numberTexts, submission)),

@@ -71,6 +71,7 @@ export function renumberingWork({
   id,
   allianceId,
   number,
+  issuerCode,
   since,
   renumbering,
 }: AwaitedAnswer): Obligation<"renumbering">[] {
@@ -78,7 +79,7 @@ export function renumberingWork({
   return [
     {
       kind: "renumbering",
-      subject: { id, name: formatSubmissionNumber({ number }), detail: renumbering.issuer },
+      subject: { id, name: formatSubmissionNumber({ number, issuerCode }), detail: renumbering.issuer },
       responsible: [toSenderSeat(allianceId)],
       mayAct: ({ person }) => mayConfirmRenumbering({ by: renumbering.by, at: since }, person),
       since,

@@ -38,11 +38,12 @@ const submissionMessages = defineMessages({
       addressee: "Kính gửi",
       addresseeHint: "Người hoặc cơ quan nhận tờ trình. Sửa lại nếu hồ sơ được trình qua nơi khác.",
       number: "Số tờ trình",
-      numberHint: (code: string) =>
-        `Thường để trống: văn thư cấp số sau khi ký, và ông/bà nhập số, ngày khi tải lên bản đã ký. Nếu đã có số, ghi phần số, ví dụ 12; hệ thống in 12/${code}.`,
-      numberError: "Ghi số tờ trình từ 1 đến 99999, có thể kèm một chữ cái không dấu, ví dụ: 12 hoặc 12a",
+      numberHint:
+        "Thường để trống: văn thư cấp số sau khi ký, và ông/bà nhập số, ngày khi tải lên bản đã ký. Nếu đã có số, xin ghi số đó, ví dụ 12.",
+      numberError:
+        "Ghi số tờ trình từ 1 đến 99999, có thể kèm một chữ cái không dấu, ví dụ: 12 hoặc 12a. Nếu ghi cả ký hiệu, ký hiệu bắt đầu bằng TTr-LM",
       otherYear: (year: number) => `Số ghi năm ${year}, nhưng ngày của văn bản thuộc năm khác. Xin xem lại số và ngày`,
-      numberTaken: "Liên minh đã gửi một tờ trình mang số này trong cùng năm. Xin lấy số khác",
+      numberTaken: "Liên minh đã gửi một tờ trình mang số này trong cùng năm. Xin lấy số khác, kể cả khi khác ký hiệu",
       date: "Ngày của tờ trình",
       dateHint: "Chỉ dùng khi đã ghi số ở trên.",
       dateTooEarly: "Ngày của tờ trình không được trước ngày lập hồ sơ có trong danh sách",
@@ -77,13 +78,13 @@ const submissionMessages = defineMessages({
         "Trong bản Word có thể sửa lời văn, nơi nhận, mức thưởng. Nếu đổi tên hoặc hình thức khen thưởng, xin soạn lại ở đây, vì hệ thống ghi nhận theo tệp PDF.",
       certificates:
         "Các giấy khen này chưa có số và ngày. Ghi nhận quyết định xong, ông/bà tải được bản có số và ngày để in.",
-      redraw: "Sửa người ký hoặc danh sách",
+      redraw: "Sửa ký hiệu, người ký hoặc danh sách",
       uploadFirst: "Xin tải lên bản đã ký ở mục 2 trước, rồi chép số và ngày từ bản đó.",
       copyNumber: "Xin mở bản đã ký, rồi chép đúng số và ngày mà văn thư đã ghi.",
-      numberHint: "Chỉ ghi phần số, ví dụ 47 hoặc 47a.",
+      numberHint: "Ví dụ: 47 hoặc 47a.",
       dateHint: "Ngày ghi trên bản đã ký.",
       numberTaken:
-        "Số này đã được dùng cho một văn bản khác trong cùng năm. Xin đối chiếu với bản đã ký; nếu đúng là trùng số, xin hỏi văn thư",
+        "Số này đã được dùng cho một văn bản khác trong cùng năm. Khác ký hiệu vẫn là trùng số. Xin đối chiếu với bản đã ký; nếu đúng là trùng số, xin hỏi văn thư",
     },
     issue: {
       download: "1. Tải tờ trình về và trình ký",
@@ -145,7 +146,7 @@ const submissionMessages = defineMessages({
       "other-document":
         "Tệp có chữ ký số nhưng không phải tệp PDF ở mục 1. Xin xem có tải nhầm tệp không; nếu đây là tệp chuyển từ Word hoặc bản quét, xin chọn “Cách khác”",
       "other-list":
-        "Tệp này là một văn bản khác do hệ thống soạn, chẳng hạn bản soạn trước khi sửa danh sách hoặc tệp giấy khen. Xin tải tệp PDF ở mục 1, trình ký rồi tải lên bản đã ký",
+        "Tệp này là một văn bản khác do hệ thống soạn, chẳng hạn bản soạn trước khi sửa danh sách hay ký hiệu, hoặc tệp giấy khen. Xin tải tệp PDF ở mục 1, trình ký rồi tải lên bản đã ký",
       "number-taken": "Số này đã được dùng cho một văn bản khác. Xin sửa số ở mục 1",
       outdated:
         "Có hồ sơ trong danh sách đã có trong văn bản khác, đã thay đổi, đang tạm dừng hoặc không còn được xét. Xin sửa danh sách ở mục 1",
@@ -181,11 +182,13 @@ const submissionMessages = defineMessages({
       addressee: "Addressee",
       addresseeHint: "Who receives the submission. Change it if it goes through another body.",
       number: "Number",
-      numberHint: (code) =>
-        `Usually left empty: your clerk numbers the paper once it is signed, and you enter the number and date with the signed copy. If it has a number already, enter only that: 12 is printed as 12/${code}.`,
-      numberError: "Enter a number from 1 to 99999, with at most one unaccented letter, for example: 12 or 12a",
+      numberHint:
+        "Usually left empty: your clerk numbers the paper once it is signed, and you enter the number and date with the signed copy. If it has a number already, enter that, such as 12.",
+      numberError:
+        "Enter a number from 1 to 99999, with at most one unaccented letter, for example: 12 or 12a. A code after it starts with TTr-LM",
       otherYear: (year) => `The number names the year ${year}, but the date is in another. Check both`,
-      numberTaken: "Your alliance has sent a submission with this number in the same year",
+      numberTaken:
+        "Your alliance has sent a submission with this number in the same year. Another code does not free it",
       date: "Date of the submission",
       dateHint: "Used only if you enter a number above.",
       dateTooEarly: "The date must not be before the day on which a listed dossier was created",
@@ -221,13 +224,13 @@ const submissionMessages = defineMessages({
         "In Word you may change the wording, recipients or prize. To change a name or an award, draw the paper again here, because the system records what the PDF says.",
       certificates:
         "These certificates have no number or date yet. Once the decision is recorded, you can download them with both.",
-      redraw: "Change the signer or list",
+      redraw: "Change the code, signer or list",
       uploadFirst: "First upload the signed document in step 2, then copy its number and date.",
       copyNumber: "Open the signed document, and copy the number and date that your clerk gave it.",
-      numberHint: "Only the number, such as 47 or 47a.",
+      numberHint: "For example: 47 or 47a.",
       dateHint: "The date on the signed document.",
       numberTaken:
-        "Another paper of the same year has this number. Compare it with the signed document; if both do have it, ask your clerk",
+        "Another paper of the same year has this number, under this code or another. Compare it with the signed document; if both do have it, ask your clerk",
     },
     issue: {
       download: "1. Download it and have it signed",
@@ -289,7 +292,7 @@ const submissionMessages = defineMessages({
       "other-document":
         "The file is signed, but is not the PDF from step 1. Check that it is the right file; if it was made from Word or is a scan, choose “Another way”",
       "other-list":
-        "This is another paper that the system drew, such as a draft with an earlier list, or the certificates. Download the PDF in step 1, have it signed, and upload that",
+        "This is another paper that the system drew, such as a draft with an earlier list or code, or the certificates. Download the PDF in step 1, have it signed, and upload that",
       "number-taken": "Another paper has this number. Change it in step 1",
       outdated: "A listed dossier is in another paper, has changed, is on hold or has ended. Change the list in step 1",
     },
@@ -307,8 +310,9 @@ const decisionMessages = defineMessages({
       title: (season: string) => `Lập quyết định tặng giấy khen: ${season}`,
       supplement: (season: string) => `Lập thêm quyết định tặng giấy khen: ${season}`,
       number: "Số quyết định",
-      numberError: "Ghi số quyết định từ 1 đến 99999, có thể kèm một chữ cái không dấu, ví dụ: 12 hoặc 12a",
-      numberTaken: "Liên minh đã có một quyết định mang số này trong cùng năm. Xin lấy số khác",
+      numberError:
+        "Ghi số quyết định từ 1 đến 99999, có thể kèm một chữ cái không dấu, ví dụ: 12 hoặc 12a. Nếu ghi cả ký hiệu, ký hiệu bắt đầu bằng QĐ-LM",
+      numberTaken: "Liên minh đã có một quyết định mang số này trong cùng năm. Xin lấy số khác, kể cả khi khác ký hiệu",
       date: "Ngày của quyết định",
       dateTooEarly: "Ngày của quyết định không được trước ngày lập hồ sơ có trong danh sách",
       listHint: "Các hồ sơ đã được chọn sẵn. Bỏ chọn hồ sơ chưa muốn khen thưởng.",
@@ -334,8 +338,9 @@ const decisionMessages = defineMessages({
       title: (season) => `New decision on commendations: ${season}`,
       supplement: (season) => `Further decision on commendations: ${season}`,
       number: "Number of the decision",
-      numberError: "Enter a number from 1 to 99999, with at most one unaccented letter, for example: 12 or 12a",
-      numberTaken: "Your alliance has a decision with this number in the same year",
+      numberError:
+        "Enter a number from 1 to 99999, with at most one unaccented letter, for example: 12 or 12a. A code after it starts with QĐ-LM",
+      numberTaken: "Your alliance has a decision with this number in the same year. Another code does not free it",
       date: "Date of the decision",
       dateTooEarly: "The date must not be before the day on which a listed dossier was created",
       listHint: "The dossiers are already ticked. Untick any that you do not want to grant yet.",

@@ -8,6 +8,7 @@ import { readYear } from "#functions/registry/show/registry-view.rules.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
 import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadValidGrants } from "../grants/load-grants.ts";
 import { buildProvinceReport } from "./province-document.rules.ts";
@@ -34,7 +35,8 @@ export async function downloadProvinceReport(
   const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
   const year = query.has("year") ? readYear(query) : thisYear;
   if (year === undefined) throw new InvalidInput('Query parameter "year" must be a year from 2000 to 2099');
-  const report = buildProvinceReport(await loadRecords(deps, alliance, year));
+  const issuerCode = findLatestIssuerCode(await deps.submissions.listByAlliance(alliance.id), alliance.id);
+  const report = buildProvinceReport({ ...(await loadRecords(deps, alliance, year)), issuerCode });
   return docxReply(await deps.makeDocument(report), `bao-cao-thi-dua-khen-thuong-${year}.docx`);
 }
 

@@ -5,6 +5,7 @@ import {
 } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { WordDocument } from "#schemas/documents/word-document.ts";
+import { getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { formatLocality } from "#schemas/values/province-name.ts";
 import { totalGranted } from "../results/results.rules.ts";
@@ -22,7 +23,7 @@ export function buildProvinceReport(records: ProvinceRecords): WordDocument {
   const { alliance, year, today } = records;
   return {
     ...buildIssuerHeading(alliance),
-    code: "BC-LMHTX",
+    code: `BC-${getIssuerCode(records)}`,
     year: Number(today.slice(0, 4)),
     kind: "BÁO CÁO",
     subject: [`Tổng kết công tác thi đua, khen thưởng năm ${year},`, `phương hướng, nhiệm vụ năm ${year + 1}`],

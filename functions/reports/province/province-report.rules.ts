@@ -8,6 +8,8 @@ import { formatCount } from "../word-parts.rules.ts";
 
 /** A province's records for the awards of one year, whenever they were sent or answered. */
 export type ProvinceRecords = {
+  /** The code of the paper that the alliance filed last. */
+  readonly issuerCode?: string;
   readonly alliance: Organisation;
   readonly year: number;
   readonly today: LocalDate;

@@ -59,6 +59,3 @@ export const returnNoticeTemplates: Readonly<Record<Exclude<StageName, "dispatch
     title: "BAN TỔ CHỨC CÁN BỘ",
   },
 };
-
-/** The code of a provincial alliance's decisions. Their numbers are its own, not the national series. */
-export const provincialDecisionCode = "QĐ-LMHTX";

@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { provincialDecisionCode } from "../../catalogue/documents/letter-templates.ts";
 import { ProducedDocument } from "../../documents/produced-document.ts";
+import { isProvincialDecisionCode } from "../../submissions/issuer-code.rules.ts";
 
 /** The fields that tell the data of the system's PDFs apart, in every release. */
 const DocumentData = z.object({
@@ -33,7 +33,7 @@ export function describeDocumentData(content: unknown): ProducedDocument | undef
   if (rounds) return { kind: "minutes" };
   if (data.paragraphs) return { kind: "submission" };
   // Its number would otherwise be looked up among the national decisions.
-  if (data.code === provincialDecisionCode) return { kind: "letter" };
+  if (isProvincialDecisionCode(data.code)) return { kind: "letter" };
   if (!articles && !holders) return { kind: letterKinds.find(([title]) => kind?.startsWith(title))?.[1] ?? "letter" };
   if (articles && number === null) return { kind: "draft" };
   const numbered = { number, year: Number(date?.slice(0, 4)), award, holders };
@@ -41,15 +41,16 @@ export function describeDocumentData(content: unknown): ProducedDocument | undef
 }
 
 const ListData = z.object({
+  code: z.string().optional(),
   articles: z.array(z.unknown()).optional(),
   appendix: z.object({ rows: z.unknown().optional(), sections: z.unknown().optional() }).optional(),
 });
 
 /**
- * Extracts whom a decision or a submission names, and for what. That is the same in a blank paper and in its numbered
+ * Extracts whom a decision or a submission names, for what, and under which code. That is the same in a blank paper and in its numbered
  * redrawing. Returns undefined for any other document.
  */
 export function extractList(content: unknown): object | undefined {
-  const { articles, appendix } = ListData.safeParse(content).data ?? {};
-  return articles || appendix ? { grant: articles?.[0], ...appendix } : undefined;
+  const { code, articles, appendix } = ListData.safeParse(content).data ?? {};
+  return articles || appendix ? { code, grant: articles?.[0], ...appendix } : undefined;
 }

@@ -1,6 +1,7 @@
 import type { NumberChange } from "#functions/ports/nominations/submissions.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import {
   awaitsAnswer,
   getStandingNumber,
@@ -72,10 +73,13 @@ function buildRenumberingTaskWrite(paper: ProvinceSubmission): TableWrite {
   if (!renumbering) return { put: key };
 
   const { asked, proposed } = renumbering;
+  const standing = getStandingNumber(paper);
   const awaited: AwaitedAnswer = {
     id,
     allianceId: asked.organisationId,
-    number: getStandingNumber(paper).number,
+    number: standing.number,
+    // The asked seat may belong to another alliance, and so implies no code.
+    issuerCode: getIssuerCode({ ...paper, ...standing }),
     since: proposed.at,
     renumbering: { by: proposed.by, issuer },
   };
@@ -94,7 +98,7 @@ export const buildAnswerWrite = (answer: SubmissionAnswer): TableWrite => ({
 /** A small row, so that a home page does not read the submission's entries. */
 function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
   const { id, allianceId, addressee, issue, state, listSource, createdAt, entries } = submission;
-  const { number } = getStandingNumber(submission);
+  const { number, issuerCode } = getStandingNumber(submission);
   // A list has no dossiers that would keep it on the home page until it is signed.
   const isList = listSource !== undefined;
   const since = isList ? createdAt : state === "issued" && addressee !== undefined && issue?.at;
@@ -105,6 +109,7 @@ function buildAwaitedWrites(submission: ProvinceSubmission): TableWrite[] {
     id,
     allianceId,
     ...(isBlankPaper(submission) && first ? { awardees: { first: first.name, count: entries.length } } : { number }),
+    ...(issuerCode !== undefined && { issuerCode }),
     since,
     ...(isList ? { kind: "decision" } : { addressee }),
   };
@@ -124,13 +129,14 @@ export const unfinishedKey = (id: string, step: string): ItemKey => rowKey(id, `
 /** The issue and each answer have a row of their own, so that another save does not clear it. */
 function buildUnfinishedWrites(submission: ProvinceSubmission, answer: SubmissionAnswer | undefined): TableWrite[] {
   const { id, allianceId, kind, issue, state } = submission;
-  const { number } = getStandingNumber(submission);
+  const { number, issuerCode } = getStandingNumber(submission);
   if (!issue) return [];
   const list = (step: string, since: Instant): TableWrite => {
     const awaited: AwaitedAnswer = {
       id,
       allianceId,
       number,
+      ...(issuerCode !== undefined && { issuerCode }),
       since,
       ...(kind === "decision" && { kind }),
       isUnfinished: true,

@@ -14,6 +14,7 @@ export const confirmationProviders = [
   providers.publicUrl,
   providers.random,
   providers.registry,
+  providers.submissions,
 ];
 
 export type ConfirmationDeps = DepsFrom<typeof confirmationProviders>;

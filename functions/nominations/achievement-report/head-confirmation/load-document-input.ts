@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
+import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SubmissionDocumentInput } from "../../letters/submission-letter.rules.ts";
 
@@ -11,7 +12,7 @@ import type { SubmissionDocumentInput } from "../../letters/submission-letter.ru
  * submission.
  */
 export async function loadDocumentInput(
-  { clock, nominations, registry }: Pick<Deps, "clock" | "nominations" | "registry">,
+  { clock, nominations, registry, submissions }: Pick<Deps, "clock" | "nominations" | "registry" | "submissions">,
   nomination: Nomination,
 ): Promise<SubmissionDocumentInput> {
   const isEditable = nomination.state === "draft" || nomination.state === "returned";
@@ -25,11 +26,13 @@ export async function loadDocumentInput(
   if (!season || !owner || !alliance)
     throw new NotFound(`The season, owner or alliance of nomination ${nomination.id} was not found`);
   const at = submitted?.submittedAt;
+  const papers = owner.kind === "provincial-alliance" ? await submissions.listByAlliance(owner.id) : undefined;
   return {
     nomination,
     season,
     owner: asOf(owner, at),
     alliance: asOf(alliance, at).name,
+    ...(papers && { issuerCode: findLatestIssuerCode(papers, owner.id, at) }),
     day: toLocalDate(at ?? clock.now()),
     register: buildLegalRegister(legalChanges, at),
   };

@@ -9,7 +9,7 @@ import { loadDocumentInput } from "./load-document-input.ts";
 
 /** Returns the report or the letter as a PDF to sign by hand, with blanks for the number and date. */
 export async function printUnsignedDocument(
-  deps: Pick<Deps, "clock" | "drawLetter" | "nominations" | "registry">,
+  deps: Pick<Deps, "clock" | "drawLetter" | "nominations" | "registry" | "submissions">,
   nomination: Nomination,
   slot: GeneratedSlot,
 ): Promise<Reply> {

@@ -18,7 +18,7 @@ import { loadDocumentInput } from "./load-document-input.ts";
 /** Dependencies for generating the report and letter and storing them in a dossier. */
 export type StoreDocumentsDeps = Pick<
   Deps,
-  "clock" | "hasher" | "drawLetter" | "files" | "inspector" | "nominations" | "random" | "registry"
+  "clock" | "hasher" | "drawLetter" | "files" | "inspector" | "nominations" | "random" | "registry" | "submissions"
 >;
 
 /**

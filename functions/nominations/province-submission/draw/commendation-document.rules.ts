@@ -1,7 +1,7 @@
-import { provincialDecisionCode } from "#schemas/catalogue/documents/letter-templates.ts";
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
+import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { lowerFirst, upperFirst } from "#schemas/values/letter-case.ts";
@@ -14,7 +14,7 @@ import {
   certificateMessages,
 } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
-import { formatSubmissionNumber, getPrintedNumberAndDate } from "../province-submission.rules.ts";
+import { getPrintedNumberAndDate, getSubmissionCode } from "../province-submission.rules.ts";
 import { buildLetterhead, buildRow, formatIssuerName, type SubmissionFacts } from "./submission-document.rules.ts";
 
 /** Longer lists of awardees go into an appendix. */
@@ -31,7 +31,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   readonly decision: DecisionDocument;
   readonly certificates: PrintedCertificates;
 } {
-  const { alliance, season, nominations, number, date, register, statute } = facts;
+  const { alliance, season, nominations, number, issuerCode, date, register, statute } = facts;
   const sharedMerit = facts.sharedMerit && wordMerit(facts.sharedMerit);
   const issuer = formatIssuerName(alliance.name);
   const decidedBy = `Chủ tịch ${issuer}`;
@@ -40,7 +40,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
     mode: "configured",
     authority: decidedBy.toLocaleUpperCase("vi"),
     ...getPrintedNumberAndDate(facts),
-    code: provincialDecisionCode,
+    code: getSubmissionCode({ kind: "decision", issuerCode }),
   } as const;
 
   const standardMerits = formatMerits({ award: "COMMENDATION", year: season.year }, season.kind);
@@ -99,7 +99,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
       ...headline,
       ...inscribeYear("COMMENDATION", season),
       merit: normaliseMerit(merits),
-      words: { ...certificateMessages, title: formatCertificatesTitle(headline.award, number) },
+      words: { ...certificateMessages, title: formatCertificatesTitle(headline.award, number, shared.code) },
       holders: lines.map(({ nominee, bareName, unit, merit }) => ({
         name: addressHolder(bareName, nominee),
         ...(unit !== "" && { about: upperFirst(unit) }),
@@ -110,20 +110,22 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   };
 }
 
-/** Gives certificates their decision's number and date. */
-export const numberCertificates = (
+/** Gives certificates their decision's number, code and date. */
+export function numberCertificates(
   blank: PrintedCertificates,
-  paper: Pick<ProvinceSubmission, "date" | "number">,
-): PrintedCertificates => ({
-  ...blank,
-  ...getPrintedNumberAndDate(paper),
-  words: { ...blank.words, title: formatCertificatesTitle(blank.award, paper.number) },
-});
+  paper: Pick<ProvinceSubmission, "date" | "issuerCode" | "number">,
+): PrintedCertificates {
+  const code = getSubmissionCode({ kind: "decision", issuerCode: paper.issuerCode });
+  return {
+    ...blank,
+    ...getPrintedNumberAndDate(paper),
+    code,
+    words: { ...blank.words, title: formatCertificatesTitle(blank.award, paper.number, code) },
+  };
+}
 
-function formatCertificatesTitle(award: string, number: DecisionNumber | undefined): string {
-  const cited =
-    number === undefined ? `…/${provincialDecisionCode}` : formatSubmissionNumber({ kind: "decision", number });
-  return certificateMessages.title(award, cited);
+function formatCertificatesTitle(award: string, number: DecisionNumber | undefined, code: string): string {
+  return certificateMessages.title(award, `${number === undefined ? "…" : formatDocumentNumber(number)}/${code}`);
 }
 
 /** Keeps a typed `Ông` or `Bà`. One that was inferred from the mistyped name is inferred again. */

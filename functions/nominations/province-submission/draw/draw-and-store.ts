@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
@@ -31,7 +32,7 @@ export type DrawDeps = Pick<
 
 type DrawInput = Pick<
   ProvinceSubmission,
-  "addressee" | "date" | "kind" | "number" | "sharedMerit" | "signer" | "statute"
+  "addressee" | "date" | "issuerCode" | "kind" | "number" | "sharedMerit" | "signer" | "statute"
 > & {
   readonly alliance: Organisation;
   readonly season: Season;
@@ -110,7 +111,7 @@ function reloadDrafts({ submissions }: DrawDeps, listed: readonly ProvinceSubmis
 }
 
 async function loadDocumentFacts(deps: DrawDeps, input: DrawInput) {
-  const { alliance, season, listed, addressee, number, date, signer, statute, sharedMerit } = input;
+  const { alliance, season, listed, addressee, number, issuerCode, date, signer, statute, sharedMerit } = input;
   const unitIds = [...new Set(listed.map(({ nominee }) => nominee.organisationId))];
   const rankedIds = listed.flatMap(({ id, blocResult }) => (blocResult && id !== undefined ? [id] : []));
   const [organisations, legalChanges, rankings] = await Promise.all([
@@ -127,6 +128,7 @@ async function loadDocumentFacts(deps: DrawDeps, input: DrawInput) {
     season,
     addressee,
     number,
+    issuerCode,
     date,
     signer,
     organisations,
@@ -178,7 +180,8 @@ async function drawAndStoreFiles(
 }
 
 /** Builds the fields of a paper that its sender chose or typed. */
-function buildHeading({ alliance, season, kind, addressee, number, date, signer, statute, sharedMerit }: DrawInput) {
+function buildHeading(input: DrawInput) {
+  const { alliance, season, kind, addressee, number, issuerCode, date, signer, statute, sharedMerit } = input;
   return {
     allianceId: alliance.id,
     seasonId: season.id,
@@ -186,6 +189,7 @@ function buildHeading({ alliance, season, kind, addressee, number, date, signer,
     ...(addressee !== undefined && { addressee }),
     issuer: formatIssuerName(alliance.name),
     ...(number === undefined ? { wasDrawnBlank: true as const } : { number }),
+    ...issuerCodeIfDifferent(issuerCode, { allianceId: alliance.id }),
     date,
     signer,
     ...(statute !== undefined && { statute }),

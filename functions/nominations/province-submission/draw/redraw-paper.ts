@@ -8,6 +8,7 @@ import {
   type SubmissionFile,
 } from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import { numberCertificates, renameHolder } from "./commendation-document.rules.ts";
 import { storePaperPdf } from "./store-paper-files.ts";
 import { buildWordPaper } from "./word-paper.rules.ts";
@@ -27,18 +28,18 @@ export async function downloadWordPaper(deps: RedrawDeps, submission: ProvinceSu
 }
 
 /**
- * Draws a blank decision's certificates again with its number and date, and returns the paper with them. They get a key
+ * Draws a blank decision's certificates again with its number, code and date, and returns the paper with them. They get a key
  * of their own, because the paper may yet fail to be saved.
  */
 export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSubmission): Promise<ProvinceSubmission> {
-  const { id, number, date, certificateSheets } = numbered;
+  const { id, date, certificateSheets } = numbered;
   if (!certificateSheets) return numbered;
 
   const blank = await loadContent(deps, certificateSheets);
   if (!("holders" in blank)) throw new Altered(`The certificates of submission ${id} hold another paper`);
 
   const bytes = await deps.drawCertificates(numberCertificates(blank, numbered));
-  const pdf = { name: "giay-khen", label: `giay-khen ${number} ${date}`, bytes };
+  const pdf = { name: "giay-khen", label: `giay-khen ${formatSubmissionNumber(numbered)} ${date}`, bytes };
   return { ...numbered, certificateSheets: await storePaperPdf(deps, numbered, pdf) };
 }
 

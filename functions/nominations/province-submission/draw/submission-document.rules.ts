@@ -44,7 +44,7 @@ type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string
 
 export type SubmissionFacts = Pick<
   ProvinceSubmission,
-  "addressee" | "date" | "number" | "sharedMerit" | "signer" | "statute"
+  "addressee" | "date" | "issuerCode" | "number" | "sharedMerit" | "signer" | "statute"
 > & {
   readonly alliance: Alliance;
   readonly season: Pick<Season, "kind" | "year">;
@@ -96,10 +96,10 @@ function formatGrant(award: AwardCode, { alliance, season, date }: SubmissionFac
 
 /** Builds a submission in form 1.4 of Nghị định 30/2020/NĐ-CP, with its list annexed. */
 export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocument {
-  const { alliance, season, nominations, number, date, earlier, register } = facts;
+  const { alliance, season, nominations, number, issuerCode, date, earlier, register } = facts;
   const { addressee = letterMessages.submission.national } = facts;
   const issuer = formatIssuerName(alliance.name);
-  const numbered = { number, ...(alliance.id !== undefined && { allianceId: alliance.id }) };
+  const numbered = { number, issuerCode, ...(alliance.id !== undefined && { allianceId: alliance.id }) };
   const printed = getPrintedNumberAndDate(facts);
 
   // The best rank opens the first section, so that a bloc's flag precedes its certificates.

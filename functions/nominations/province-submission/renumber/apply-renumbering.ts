@@ -9,15 +9,17 @@ import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 import type { PaperNumber } from "./renumbering.rules.ts";
 
-export type RenumberingObstacle = "afterAnswer" | "printed" | "taken";
+export type RenumberingObstacle = "afterAnswer" | "printed" | "printedCode" | "taken";
 
-/** Finds why a filed paper cannot get this number and date now. */
+/** Finds why a filed paper cannot get this number, code and date now. */
 export async function findRenumberingObstacle(
   { submissions }: Pick<Deps, "submissions">,
   paper: ProvinceSubmission,
-  { number, date }: PaperNumber,
+  { number, issuerCode, date }: PaperNumber,
 ): Promise<RenumberingObstacle | undefined> {
-  if (paper.issue && isSignedOnDrawnFile(paper.issue) && !paper.wasDrawnBlank) return "printed";
+  const isDrawnFileSigned = paper.issue !== undefined && isSignedOnDrawnFile(paper.issue);
+  if (isDrawnFileSigned && issuerCode !== undefined) return "printedCode";
+  if (isDrawnFileSigned && !paper.wasDrawnBlank) return "printed";
   if (await submissions.isNumberTaken({ ...paper, number, date })) return "taken";
   if (paper.kind !== "proposal") return undefined;
 

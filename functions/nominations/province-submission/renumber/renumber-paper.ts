@@ -9,9 +9,11 @@ import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import { Id } from "#schemas/primitives.ts";
 import { Account, type Person, type Seat } from "#schemas/registry/registry.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { startWriteBudget } from "../answers/apply-answer.ts";
+import { citeAsFiled, citeSubmission } from "../province-submission.rules.ts";
 import { findSenderSeat, type SenderRequest, type SenderSeat } from "../sender.ts";
 import { findRenumberingObstacle, finishRenumbering } from "./apply-renumbering.ts";
 import { renumberingMail, type RenumberingNews } from "./renumbering.mails.ts";
@@ -104,20 +106,21 @@ function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
     form: proposalForm(language, paper, toLocalDate(at)),
     defaults: { number: String(standing.number), date: standing.date },
     show: (proposal, status) => show(request, viewed, { proposal }, status),
-    save: async (corrected) => {
-      const { number, date, reason } = corrected;
+    save: async ({ number, date, reason }) => {
+      const corrected = { ...number, date };
       if (paper.renumbering)
         return toRenumberingKey(paper.renumbering) === toRenumberingKey(corrected)
           ? reloadPage(request)
           : { errors: { number: problems.alreadyOpen }, status: 409 };
-      if (number === standing.number && date === standing.date) return { errors: { number: problems.unchanged } };
+      if (isSamePaper(citeAsFiled({ ...paper, ...corrected }), citeSubmission(paper)))
+        return { errors: { number: problems.unchanged } };
 
       const obstacle = await findRenumberingObstacle(deps, paper, corrected);
       if (obstacle) return { errors: { [obstacle === "afterAnswer" ? "date" : "number"]: problems[obstacle] } };
       const second = await findSecondPersons(deps, toOverseer(seat), [person]);
       if (!second) return { errors: { number: problems.nobody } };
 
-      const renumbering = { number, date, reason, proposed: { by: Account.parse(person), at }, asked: second.seat };
+      const renumbering = { ...corrected, reason, proposed: { by: Account.parse(person), at }, asked: second.seat };
       const news = { step: "proposed", paper, corrected, byName: person.name, reason } as const;
       await saveStep(deps, { ...paper, renumbering }, news, second.people);
       return reloadPage(request);

@@ -5,33 +5,49 @@ import type { Account } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
-import type { ProvinceSubmission, Renumbering } from "#schemas/submissions/province-submission.ts";
+import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
+import {
+  getStandingNumber,
+  type ProvinceSubmission,
+  type Renumbering,
+} from "#schemas/submissions/province-submission.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { formatSubmissionName } from "../../dossier/submission-facts.messages.ts";
 import { paperNumberField } from "../paper-number.rules.ts";
 import { formatSubmissionNumber } from "../province-submission.rules.ts";
+import { explainOtherCode } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import { renumberingMessages } from "./renumbering.messages.ts";
 
-export type PaperNumber = Pick<Renumbering, "date" | "number">;
+export type PaperNumber = Pick<Renumbering, "date" | "issuerCode" | "number">;
 
 export const renumberingPath = (submissionId: string): string => `${routes.submission(submissionId)}?renumber`;
 
 /** Names a paper under one of its numbers. */
 export const formatNameAs = (
   paper: ProvinceSubmission,
-  { number, date }: Pick<ProvinceSubmission, "date" | "number">,
+  { number, date, issuerCode = paper.issuerCode }: Pick<ProvinceSubmission, "date" | "issuerCode" | "number">,
   language: Language,
-): string => formatSubmissionName({ ...paper, number: formatSubmissionNumber({ ...paper, number }), date }, language);
+): string =>
+  formatSubmissionName({ ...paper, number: formatSubmissionNumber({ ...paper, number, issuerCode }), date }, language);
 
 /** The filed date may be the mistake, so it limits nothing but the year. */
 export function renumberingFields(language: Language, paper: ProvinceSubmission, today: LocalDate) {
   const messages = renumberingMessages[language];
   const error = getSubmissionMessages(language, paper.kind).prepare.numberError;
-  const hint = paper.kind === "decision" ? messages.wholeDecision : undefined;
+  const standing = { ...paper, ...getStandingNumber(paper) };
+  const hint =
+    `${explainOtherCode(language, standing)} ${paper.kind === "decision" ? messages.wholeDecision : ""}`.trim();
   const firstYear = Math.min(yearOf(paper.date), yearOf(toLocalDate(paper.createdAt)), paper.year ?? Infinity);
   return {
-    number: paperNumberField({ label: messages.number, hint, error }, paper),
+    // A number without a code keeps the code that stands.
+    number: field.refine(
+      paperNumberField({ label: messages.number, hint: hint || undefined, error }, standing),
+      ({ number, issuerCode = standing.issuerCode }) => ({
+        value: { number, ...issuerCodeIfDifferent(issuerCode, paper) },
+        understood: formatSubmissionNumber({ ...paper, number, issuerCode }),
+      }),
+    ),
     date: field.date({ label: messages.date, min: `${firstYear}-01-01`, max: today }),
   };
 }
@@ -43,7 +59,8 @@ export const proposalForm = (language: Language, paper: ProvinceSubmission, toda
   });
 
 /** An answer names the correction that its page showed, so that it reaches no later one. */
-export const toRenumberingKey = ({ number, date }: PaperNumber): string => `${number}-${date}`;
+export const toRenumberingKey = ({ number, date, issuerCode }: PaperNumber): string =>
+  [number, date, issuerCode].filter((part) => part !== undefined).join("-");
 
 export const confirmationForm = (language: Language, renumbering: PaperNumber) =>
   defineForm(language, {
@@ -61,9 +78,10 @@ export const mayConfirmRenumbering = ({ by, at }: Renumbering["proposed"], perso
 /** Returns the paper once a second person has confirmed a correction. */
 export function applyRenumbering(
   { renumbering: _waiting, ...paper }: ProvinceSubmission,
-  { number, date, reason, proposed }: Renumbering,
+  { number, issuerCode, date, reason, proposed }: Renumbering,
   confirmed: NonNullable<ProvinceSubmission["renumbered"]>["confirmed"],
 ): ProvinceSubmission {
   const revision = (paper.renumbered?.revision ?? 0) + 1;
-  return { ...paper, renumbered: { number, date, reason, proposed, confirmed, revision } };
+  const code = issuerCodeIfDifferent(issuerCode, paper);
+  return { ...paper, renumbered: { number, ...code, date, reason, proposed, confirmed, revision } };
 }

@@ -25,6 +25,7 @@ import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
+import { loadCertificates } from "./province-readers.ts";
 import { ask, createProvinceWorld, idOf, type ProvinceWorld, unitId } from "./province-world.ts";
 
 let world: ProvinceWorld;
@@ -76,6 +77,34 @@ describe("a decision's number", () => {
     const real = await world.filePaper("COMMENDATION", ["Lê Dần"], "614");
     expect((await deps.submissions.find(real.paperId))?.state).toBe("issued");
     expect(await listDifferences()).toEqual([]);
+  });
+
+  it("gets another code for all lines, keeps it through a later correction, and gets the filed one back", async () => {
+    const listCited = () =>
+      Promise.all([0, 1, 2].map(async (line) => (await world.findLine(paperId, line)).answer.number));
+    for (const [typed, cited] of [
+      ["614/qđ-lm", "614/QĐ-LM"],
+      ["641", "641/QĐ-LM"],
+      ["641/QĐ-LMHTX", "641/QĐ-LMHTX"],
+    ] as const) {
+      await world.correct(paperId, 0, { number: typed });
+      expect([await readTitle(), await listCited()]).toEqual([
+        `Quyết định số ${cited} ngày 10/10/2022`,
+        [cited, cited, cited],
+      ]);
+      const { code, words } = await loadCertificates({ ...world, paperId, ids });
+      expect(`${Number.parseInt(cited, 10)}/${code}`).toBe(cited);
+      expect(words.title.endsWith(cited)).toBe(true);
+      expect(await listDifferences()).toEqual([]);
+    }
+  });
+
+  it("keeps the code that a digitally signed blank paper prints", async () => {
+    await markSignedDigitally();
+    await deps.submissions.save({ ...(await findPaper()), wasDrawnBlank: true });
+    const page = parsePage(await withoutWrites(deps, () => world.enterCorrection(paperId, 0, { number: "614/QĐ-LM" })));
+    expect([page.status, page.text]).toEqual([422, expect.stringContaining("in sẵn ký hiệu")]);
+    expect((await world.enterCorrection(paperId, 0, { number: "641/QĐ-LMHTX" })).status).toBe(303);
   });
 
   it("heads the paper in the export", async () => {
@@ -239,6 +268,18 @@ describe("a submission's number", () => {
     expect(listSubmissionCitations(await deps.nominations.findMany(ids))).toMatchObject([{ number: "641/TTr-LMHTX" }]);
     const events = await deps.nominations.listEvents(ids[0]!);
     expect(events.filter(({ kind }) => kind === "submission-renumbered")).toHaveLength(1);
+    expect(await listDifferences()).toEqual([]);
+  });
+
+  it("gets another code on the paper, its task, its email and its dossiers", async () => {
+    await propose("641/ttr-lm");
+    expect(deps.mails.at(-1)?.text).toMatch(/614\/TTr-LMHTX.*641\/TTr-LM\s/su);
+    expect((await withoutWrites(deps, () => confirm())).status).toBe(422);
+
+    await post("desk", { compared: `${key}-LM` });
+    expect(await readTitle()).toBe("Tờ trình số 641/TTr-LM ngày 09/10/2022");
+    expect((await loadTasks(deps, signedInAs("lan"))).rows).toMatchObject([{ subject: { name: "641/TTr-LM" } }]);
+    expect(await readDossier(1)).toContain("Tờ trình số 641/TTr-LM ngày 09/10/2022");
     expect(await listDifferences()).toEqual([]);
   });
 

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { paperNumberField } from "#functions/nominations/province-submission/paper-number.rules.ts";
 import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 
 function readNumber(number: string, kind = /QĐ/u.test(number) ? ("decision" as const) : undefined) {
   const input = new URLSearchParams({ number, date: "10/10/2026" });
@@ -21,7 +22,32 @@ it.each([
   ["47 B/TTr-LMHTX", "47b"],
   ["số 47a /QĐ-LMHTX", "47a"],
 ])("reads %j as %j", (typed, number) => {
-  expect(readNumber(typed)).toMatchObject({ value: number });
+  expect(readNumber(typed)).toMatchObject({ value: { number } });
+});
+
+it.each([
+  ["03", undefined],
+  ["03/QĐ", undefined],
+  ["03/qđ-lm", "LM"],
+  ["03 / QD-LM", "LM"],
+  ["3/QĐ–LM", "LM"],
+  ["3/QÐLM.", "LM"],
+  ["Số 03/2026/QĐ - LM ngày 10/10/2026", "LM"],
+  ["03/QĐ-LM HTX", "LMHTX"],
+  ["03/QĐ-L.M.H.T.X", "LMHTX"],
+  ["03/qđ-lmhtxđn", "LMHTXĐN"],
+  ["03/QĐ-LMHTX-BG", "LMHTX-BG"],
+])("reads in %j the code %j", (typed, issuerCode) => {
+  expect(readNumber(typed, "decision")).toMatchObject({ value: { number: 3, issuerCode } });
+});
+
+it("refuses the national code for a province, and any other for the national Alliance", () => {
+  expect(readNumber("03/QĐ-LMHTXVN")).toEqual({ error: expect.stringContaining("Liên minh HTX Việt Nam") });
+
+  const { read } = paperNumberField({ label: "Số", error: "Sai" }, { allianceId: nationalAllianceId });
+  const readNational = (number: string) => read(new URLSearchParams({ number }), "number", "vi");
+  expect(readNational("3/TTr-LMHTXVN")).toMatchObject({ understood: "03/TTr-LMHTXVN" });
+  expect(readNational("3/TTr-LM")).toEqual({ error: "Sai" });
 });
 
 it.each([
@@ -36,6 +62,8 @@ it.each([
   "4,5",
   "2 nghìn",
   "47/QĐ-UBND",
+  "47/QĐ-LM tinh",
+  "47/BC-LM",
   "100000",
   "100000a",
   "05/01/2027",

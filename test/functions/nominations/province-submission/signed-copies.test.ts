@@ -76,6 +76,33 @@ async function verify() {
   return verifySubmissions(deps, [{ nomination, events, dossiers: [], files: [], stages: [] }]);
 }
 
+describe("a blank paper that is signed digitally", () => {
+  const fileAs = async (number: string, how: string) =>
+    parsePage(await deps.request("lan", id, { fields: { number, date: "10/10/2022", how } }));
+
+  beforeEach(async () => {
+    const nomination = (await deps.nominations.find(nominationId))!;
+    id = await deps.drawProposal("lan", nomination, { number: "", addressee: "Chủ tịch tỉnh" });
+    const [scan] = await deps.submissions.listFiles(id);
+    await deps.request("lan", id, { fields: { remove: scan!.id } });
+  });
+
+  it("is filed only under the code that it prints, whichever way is chosen", async () => {
+    await upload(await sign(deps.objects.get((await find()).drawn.key)!));
+    for (const how of ["digital", "scan"]) {
+      const { status, text } = await withoutWrites(deps, () => fileAs("7/TTr-LM", how));
+      expect([status, text]).toEqual([422, expect.stringContaining("in sẵn ký hiệu TTr-LMHTX")]);
+    }
+    expect((await fileAs("7/TTr-LMHTX", "digital")).status).toBe(303);
+  });
+
+  it("takes another code if it was made from Word", async () => {
+    await upload(await sign(await aRetypedDecision()));
+    await fileAs("7/TTr-LM", "scan");
+    expect((await deps.nominations.find(nominationId))?.provinceSubmission?.number).toBe("07/TTr-LM");
+  });
+});
+
 describe("an intact paper that is not confirmed", () => {
   it.each<[string, string, () => Promise<Uint8Array>[], (keyof typeof doubtTexts)[]]>([
     ["with SHA-1", "digital", () => [signWithToken(drawn)], ["sha1"]],

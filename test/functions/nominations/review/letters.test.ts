@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { drawLetter } from "#functions/adapters/pdf/draw-letter.ts";
+import { readDrawnContent } from "#functions/adapters/signature/read-decision-data.ts";
 import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.handler.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
@@ -38,6 +39,11 @@ describe("the notice of return", () => {
       holder: { role: "officer", organisationId: "htx-po-ko" },
       returnReasons: [{ slot: "minutes", reason: "Thiếu chữ ký" }],
     });
+  const papers = [
+    { allianceId: "lm-kon-tum", issuerCode: "LMKT", issue: { at: "2022-10-06T03:00:00.000Z" } },
+    { allianceId: "lm-kon-tum", issuerCode: "LM", issue: { at: "2022-10-04T03:00:00.000Z" } },
+  ];
+  const submissions = { listByAlliance: () => Promise.resolve(papers) };
   const requestNotice = async (stageSeq: string, by: Viewer = signedInAs("hoa"), renamedAt?: string) => {
     const deps = await setUpReturned();
     const rename = <Named extends NamedRecord>(record: Named | undefined) =>
@@ -64,10 +70,15 @@ describe("the notice of return", () => {
     };
     const path = `${nominationPath}/returns/${stageSeq}/notice.pdf`;
     return printReturnNotice(
-      { ...deps, nominations, registry, drawLetter },
+      { ...deps, nominations, registry, submissions, drawLetter },
       aSignedInRequest(by, { path, params: { id, visit: stageSeq } }),
     );
   };
+
+  it("bears the code of the alliance's last paper before the return", async () => {
+    const { body } = await requestNotice("2");
+    expect(readDrawnContent(body as Uint8Array)).toMatchObject({ code: "TB-LM" });
+  });
 
   it("is linked from the returned dossier and renders identically for every reader", async () => {
     const { ask } = await setUpReturned();

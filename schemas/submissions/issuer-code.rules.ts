@@ -1,0 +1,49 @@
+import { nationalAllianceId } from "../catalogue/national-alliance.ts";
+import type { Instant } from "../primitives.ts";
+import { getStandingNumber, type ProvinceSubmission } from "./province-submission.ts";
+
+/** A provincial alliance's code, until it files a paper under another. */
+export const usualIssuerCode = "LMHTX";
+const nationalIssuerCode = "LMHTXVN";
+const maxIssuerCodeChars = 16;
+
+export type CodedPaper = Pick<ProvinceSubmission, "issuerCode"> & { readonly allianceId?: string };
+
+/** Returns the letters that stand for a paper's issuer: the `LM` of `03/QĐ-LM`. */
+export const getIssuerCode = ({ issuerCode, allianceId }: CodedPaper): string =>
+  issuerCode ?? (allianceId === nationalAllianceId ? nationalIssuerCode : usualIssuerCode);
+
+/** The `issuerCode` field to store, unless the paper bears that code without it. */
+export const issuerCodeIfDifferent = (issuerCode: string | undefined, paper: CodedPaper): CodedPaper =>
+  issuerCode === undefined || issuerCode === getIssuerCode(paper) ? {} : { issuerCode };
+
+/** Only its code tells a province's PDF from a national one, so it starts with `LM` and is not the national code. */
+export const isProvincialIssuerCode = (code: string): boolean =>
+  code.length <= maxIssuerCodeChars &&
+  /^LM[A-ZĐ]*(?:[.-][A-ZĐ]+)*$/u.test(code) &&
+  !code.replaceAll(/[.-]/gu, "").startsWith(nationalIssuerCode);
+
+/** Whether a whole code, such as `QĐ-LM`, is that of a province's decision. Its numbers are not the national series. */
+export const isProvincialDecisionCode = (code = ""): boolean =>
+  code.startsWith("QĐ-") && isProvincialIssuerCode(code.slice("QĐ-".length));
+
+/**
+ * Returns the code of the paper that an alliance filed last. With `at`, it is the code as it stood then, so that a
+ * letter of that day does not change. A merged alliance's papers do not bind its successor.
+ */
+export function findLatestIssuerCode(papers: readonly ProvinceSubmission[], allianceId: string, at?: Instant): string {
+  const isPast = (moment: Instant) => at === undefined || moment <= at;
+  const [latest] = papers
+    .flatMap((paper) => (paper.allianceId === allianceId && paper.issue ? { paper, filedAt: paper.issue.at } : []))
+    .filter(({ filedAt }) => isPast(filedAt))
+    .toSorted((a, b) => b.filedAt.localeCompare(a.filedAt))
+    .map(({ paper }) => paper);
+
+  const isCorrected = latest?.renumbered && isPast(latest.renumbered.confirmed.at);
+  const { issuerCode } = isCorrected ? getStandingNumber(latest) : (latest ?? {});
+  return getIssuerCode({ issuerCode, allianceId });
+}
+
+/** Puts an alliance's own code in place of the usual one: `TB-LMHTX` becomes `TB-LM`. Any other code stays. */
+export const withIssuerCode = (code: string, issuerCode = usualIssuerCode): string =>
+  code.endsWith(`-${usualIssuerCode}`) ? `${code.slice(0, -usualIssuerCode.length)}${issuerCode}` : code;
