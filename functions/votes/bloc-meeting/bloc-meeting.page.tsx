@@ -67,7 +67,7 @@ export function BlocMeetingPage(props: MeetingPageProps) {
       <MeetingSummary meeting={meeting} />
       <MeetingResults meeting={meeting} />
       <ListedConcerns nominees={props.nominees} />
-      {meeting.state === "draft" && (
+      {props.isOrganiser && meeting.state === "draft" && (
         <p class="action">
           <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
         </p>
@@ -128,7 +128,7 @@ export function ReturnedNotice({ meeting }: { readonly meeting: BlocMeeting | un
 function MeetingSummary({ meeting }: Pick<MeetingPageProps, "meeting">) {
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
-  const { state, sent, confirmed, conference } = meeting;
+  const { state, sent, returned, confirmed, conference } = meeting;
   const absent = conference?.alliances.filter(({ isPresent }) => !isPresent).map(({ name }) => name) ?? [];
   const describe = (label: string, by: BlocMeeting["sent"]) =>
     by && state !== "draft" ? [{ label, value: `${by.name}, ${formatDateTime(by.at, language)}` }] : [];
@@ -136,7 +136,7 @@ function MeetingSummary({ meeting }: Pick<MeetingPageProps, "meeting">) {
   return (
     <SummaryList
       rows={[
-        { label: messages.state, value: messages.states[state] },
+        { label: messages.state, value: state === "draft" && returned ? messages.toCorrect : messages.states[state] },
         { label: messages.date, value: formatLongDate(meeting.date, language) },
         { label: messages.present, value: `${meeting.present}/${meeting.members}` },
         ...(absent.length > 0 ? [{ label: messages.absent, value: absent.join("; ") }] : []),

@@ -244,6 +244,16 @@ describe("the history of a record that was sent, and sent back", () => {
     expect(parsePage(await recordMeeting(deps, request(leader))).text).toContain("Sai ngày họp");
   });
 
+  it("links to its form for the leader, and not for the desk, who may not open it", async () => {
+    const linksToForm = async (who: string) =>
+      (await open(who)).links.some(({ href }) => href.includes("/meetings/new"));
+    expect([await linksToForm(leader), await linksToForm("desk")]).toEqual([true, false]);
+  });
+
+  it("is not called unsent", async () => {
+    expect((await open("desk")).text).toMatch(/Tình trạng\s*Cần sửa/u);
+  });
+
   it("is still that task after a hold", async () => {
     for (const number of [1, 2]) await freezeAsDesk(deps, anId("n", number));
     for (const number of [1, 2]) await unfreezeAsDesk(deps, anId("n", number));
