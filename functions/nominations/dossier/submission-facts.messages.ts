@@ -27,7 +27,7 @@ export const submissionFactMessages = defineMessages({
     minutes: "Biên bản họp Hội đồng của Liên minh",
     scan: "Bản quét, do Liên minh gửi. Hệ thống không kiểm tra được chữ ký tay và con dấu; xin mở tệp để xem.",
     verified:
-      "Bản ký số. Hệ thống đã kiểm tra: chữ ký số còn nguyên vẹn, ký trên tệp đã soạn, chứng thư số còn thời hạn khi gửi. Hình chữ ký có thể che hoặc thay chữ trên trang mà hệ thống không nhận ra; xin mở tệp để đối chiếu.",
+      "Bản ký số. Hệ thống đã kiểm tra: chữ ký số còn nguyên vẹn, ký trên tệp đã soạn, chứng thư số còn thời hạn ít nhất một ngày trong khoảng từ khi soạn đến khi gửi. Hình chữ ký có thể che hoặc thay chữ trên trang mà hệ thống không nhận ra; xin mở tệp để đối chiếu.",
     certificate: (name: string, until: string) => `Chứng thư số ghi tên “${name}”, có thời hạn đến ${until}.`,
     issuedBy: (issuer: string) => `Nơi cấp ghi trên chứng thư: “${issuer}”.`,
     selfSigned: "Chứng thư này do người ký tự tạo, không do tổ chức chứng thực nào cấp.",
@@ -54,7 +54,7 @@ export const submissionFactMessages = defineMessages({
     minutes: "Minutes of the alliance’s council",
     scan: "A scan sent by the alliance. A handwritten signature and a seal cannot be checked automatically; open the file to see them.",
     verified:
-      "Signed digitally. Checked: the signatures are intact and were added to the drawn file, and the certificate was within its validity period when it was sent. A signature’s picture can cover or replace text unnoticed; open the file to compare it.",
+      "Signed digitally. Checked: the signatures are intact and were added to the drawn file, and the certificate was valid on some day between the drawing and the sending. A signature’s picture can cover or replace text unnoticed; open the file to compare it.",
     certificate: (name, until) => `The certificate names “${name}” and is valid until ${until}.`,
     issuedBy: (issuer) => `It names “${issuer}” as its issuer.`,
     selfSigned: "The signer made this certificate; no certification authority issued it.",

@@ -256,6 +256,14 @@ it.each([
   if (status === 303) expect(await verify()).toMatchObject([{ differences: [] }]);
 });
 
+it("does not say of a certificate that has ended since the drawing that it was valid at the filing", async () => {
+  await upload(await signWithToken(drawn, { hash: "sha256", certificate: { to: "2022-10-12T03:00:00Z" } }));
+  deps.setNow("2022-10-14T03:00:00.000Z");
+  const { text } = await open();
+  expect(text).toContain("còn thời hạn ít nhất một ngày trong khoảng từ khi soạn đến khi gửi");
+  expect(text).toContain("12/10/2022");
+});
+
 describe("another PDF that the system drew", () => {
   const [an, binh, cuc] = ["Siu Văn An", "Siu Thị Bình", "Siu Thị Cúc"].map((name) => `${name}; HTX Pô Kô; Kế toán`);
   const readPdf = ({ key }: { readonly key: string }) => deps.objects.get(key)!;
