@@ -2,7 +2,7 @@
 
 import { deflateSync } from "node:zlib";
 import { PDFName } from "pdf-lib";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { InvalidFile } from "#functions/adapters/inspection/invalid-file.ts";
 import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
 import { parseBer } from "#functions/adapters/signature/parse-ber.ts";
@@ -86,6 +86,32 @@ it.each([
   [15_000, "unsupported"],
 ])("a signature with a revocation list of %i entries has the problem %s", async (revokedEntries, problem) => {
   expect(findProblem(await signWithToken(paper, { revokedEntries }))).toBe(problem);
+});
+
+describe("a check whose every step takes a second of CPU time", () => {
+  function slowDownSteps() {
+    let user = 0;
+    const usage = vi.spyOn(process, "threadCpuUsage").mockImplementation(() => ({ user: (user += 1e6), system: 0 }));
+    onTestFinished(() => {
+      usage.mockRestore();
+    });
+  }
+
+  it("stops between two signatures", async () => {
+    const signed = await signWithToken(await signWithToken(await signWithToken(paper)));
+    slowDownSteps();
+    expect(checkSignedCopy({ signed })).toMatchObject({ problem: "unsupported", signers: [] });
+  });
+
+  it("stops comparing pages", () => {
+    const pdf = makePdf({
+      3: `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /A [${"0 ".repeat(50_000)}] >> >>`,
+    });
+    const comparePages = () => checkSignedCopy({ signed: pdf, drawn: Buffer.from(pdf) }).pages;
+    expect(comparePages()).toBe("same");
+    slowDownSteps();
+    expect(comparePages()).toBe("other");
+  });
 });
 
 it("parses no identifier with thousands of arcs", () => {
