@@ -10,6 +10,9 @@ export const NonNegativeInt = z.int().nonnegative();
 /** A whole number from 1 up. */
 export const PositiveInt = z.int().positive();
 
+/** An appraised score, in whole or half points. */
+export const Score = z.number().min(0).max(100).multipleOf(0.5);
+
 /** A string of at least one character, taken as it is. */
 export const NonEmptyString = z.string().min(1);
 

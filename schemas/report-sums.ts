@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { AwardCodeSchema, StageNameSchema } from "./catalogue-codes.ts";
-import { Id, Instant, Slug } from "./primitives.ts";
+import { Id, Instant, Slug, Score } from "./primitives.ts";
 
 /* Aggregates that are updated on write, so that a report reads a few rows regardless of data volume. */
 
@@ -43,7 +43,7 @@ export type AwardSum = z.infer<typeof AwardSum>;
 export const RankedNominee = z.object({
   nominationId: Id,
   name: z.string(),
-  score: z.int(),
+  score: Score,
   byScore: z.int(),
   byVotes: z.int(),
   chosen: z.boolean(),

@@ -25,8 +25,8 @@ const causeMeanings: Record<StallCause["kind"], string> = {
 /** Explains each `stall.cause` in the OpenAPI document. */
 export const causeList = stallCauseKinds.map((kind) => `\`${kind}\`: ${causeMeanings[kind]}`).join("; ");
 
-/** The API leaves out the awards of other grantors, and so their last stage. */
-export const nationalWaitSubjects = waitSubjects.filter((subject) => subject !== "dispatch");
+/** The API leaves out the awards of other grantors, and so their last stage and the correction of their scores. */
+export const nationalWaitSubjects = waitSubjects.filter((subject) => subject !== "dispatch" && subject !== "score");
 
 const subjectMeanings: Record<(typeof nationalWaitSubjects)[number], string> = {
   review: "an appraisal",

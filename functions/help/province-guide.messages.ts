@@ -4,6 +4,7 @@ import { nominationMessages } from "#functions/nominations/dossier/nomination.me
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
+import { scoreCorrectionMessages } from "#functions/nominations/scores/correction/score-correction.messages.ts";
 import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
@@ -50,6 +51,7 @@ const nameProvinceButtons = (language: Language) => ({
   recordDecision: getSubmissionMessages(language, "decision").issue.act,
   answer: answerMessages[language],
   renumber: renumberingMessages[language].title,
+  score: scoreCorrectionMessages[language],
   entry: earlierAwardMessages[language],
   reconsider: traceMessages[language].dispatch.reconsider,
 });
@@ -75,7 +77,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Muốn đề nghị cho cán bộ của chính Liên minh tỉnh, cần có vai trò cán bộ đơn vị ở Liên minh.`,
     "Thẩm định": lines`
       Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Trả lời trong hạn ghi trên hồ sơ. Thời hạn hiện hành là ${daysOf("province-review")} ngày làm việc.
-      Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm.`,
+      Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm, có thể lẻ nửa điểm như 96,5.`,
     "Khối bình xét": lines`
       Khi đã đủ hồ sơ, ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư.
       Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
@@ -121,6 +123,11 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
     "Đơn vị đề nghị cờ mà chưa thuộc khối nào": lines`
       Ở trang ${page.blocs}, chọn ${button.bloc.edit} của một khối chưa bình xét để thêm đơn vị.
       Không còn khối nào thì chọn không khen thưởng ngay ở việc đó, trên trang ${page.home}.`,
+    "Gõ sai điểm thẩm định": lines`
+      Khi khối chưa mở phiên bỏ phiếu và chưa gửi kết quả cuộc họp: mở hồ sơ ở trang ${page.dossiers}, chọn ${button.score.title}, ghi điểm đúng và lý do, bấm ${button.score.send}.
+      Người thẩm định khác hoặc người quản trị mở việc đó ở trang ${page.home}, gõ lại điểm và bấm ${button.score.confirm}. Không có người thứ hai thì điểm đổi ngay.
+      Trong lúc chờ, khối không bỏ phiếu hay ghi kết quả họp được. Không sửa nữa thì bấm ${button.score.withdraw}.
+      Điểm chấm theo từng tiêu chí của khối thì không sửa được.`,
     "Đã đồng ý nhầm, hoặc tờ trình sai": lines`
       Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}. Hồ sơ đã được khối chọn thì cần người thứ hai đồng ý mới không khen thưởng được.
       Soạn lại ở trang ${page.submissions}: tờ trình mới thay bản chưa gửi.`,
@@ -156,7 +163,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       To nominate the alliance’s own staff, you need an officer’s role at the alliance.`,
     Review: lines`
       At ${page.home}, press ${button.openReview} or ${button.beginReviews}. Answer by the date on the dossier. The current rule allows ${daysOf("province-review")} working days.
-      Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score.`,
+      Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score, which may have a half point, such as 96.5.`,
     "Blocs vote": lines`
       Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email.
       After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
@@ -202,6 +209,11 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
     "A nominee for the flag is in no bloc": lines`
       At ${page.blocs}, choose ${button.bloc.edit} for a bloc that has not voted, and add the unit.
       If there is none, refuse the award from its task at ${page.home}.`,
+    "I mistyped a score": lines`
+      Until the bloc opens its vote or sends a meeting’s result, open the dossier at ${page.dossiers} and choose ${button.score.title}. Enter the score and a reason, and press ${button.score.send}.
+      Another reviewer or the administrator opens that task at ${page.home}, types the score again and presses ${button.score.confirm}. Without a second person, it changes at once.
+      Meanwhile the bloc can neither vote nor record a meeting. To keep the old score, press ${button.score.withdraw}.
+      Points that were given by criterion, on a bloc’s scale, cannot be corrected.`,
     "I approved by mistake, or the submission is wrong": lines`
       Until the submission is sent, open the dossier and press ${button.reconsider}. Refusing a bloc’s winner needs a second person.
       Prepare it again at ${page.submissions}. The new one replaces the unsent one.`,

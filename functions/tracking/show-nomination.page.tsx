@@ -13,6 +13,7 @@ import { freezeMessages } from "#functions/nominations/eligibility/freeze.messag
 import { activeFreeze } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { type FullGroup, NoFlagNotice } from "#functions/nominations/eligibility/warnings.page.tsx";
+import { CorrectScoreLink } from "#functions/nominations/scores/correction/correction-parts.page.tsx";
 import { VerifyCard } from "#functions/platform/components/documents/verify-card.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -124,6 +125,7 @@ function DossierContent(view: Props) {
       <TakeOverCard {...view} />
       <ConcernNotice concerns={view.concerns} />
       <MeritSummary {...view} />
+      {!view.trace?.session && <CorrectScoreLink nomination={nomination} />}
       {!foldsPapers && <DocumentsCard {...view} />}
       <div class="card">
         {foldsPapers && <DocumentsFold {...view} />}

@@ -15,6 +15,7 @@ import {
 } from "#functions/nominations/province-submission/submission-work.rules.ts";
 import { questionWork, unitQuestionWork } from "#functions/nominations/questions/question-work.rules.ts";
 import { reviewWork } from "#functions/nominations/review/review-work.rules.ts";
+import { scoreCorrectionWork } from "#functions/nominations/scores/correction/score-correction-work.rules.ts";
 import { scoreCheckWork } from "#functions/nominations/scores/score-check-work.rules.ts";
 import { openSeasonWork } from "#functions/nominations/start/season-work.rules.ts";
 import { draftWork, revisionWork } from "#functions/nominations/submit/submit-work.rules.ts";
@@ -50,6 +51,7 @@ const kinds: {
     freezeWork,
     duplicateWork,
     lateAwardRefusalWork,
+    scoreCorrectionWork,
   ],
   decision: [signatureWork],
   replacement: [replacementWork],

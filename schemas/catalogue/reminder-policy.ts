@@ -65,6 +65,8 @@ export const waitPolicies = {
   province: { remindOn: [-1, 1, 3], passOn: 1, passesTo: "desk" },
   /** Confirms an earlier award, within `earlierAwardWorkingDays`. The desk is then asked. */
   "award-confirmer": { remindOn: [-1, 1, 3], passOn: 5, passesTo: "desk" },
+  /** Confirms a corrected score, within `scoreCorrectionWorkingDays`. The desk is then asked too. */
+  "score-confirmer": { remindOn: [-1, 1, 3], passOn: 1, passesTo: "desk" },
   /** Signs a campaign's pledge. The desk can admit a unit late. */
   pledger: { remindOn: [-3, -1, 0], passOn: 1, passesTo: "desk" },
 } as const satisfies Readonly<Record<string, WaitPolicy>>;
@@ -95,6 +97,9 @@ export const chairPolicy = {
 
 /** The time allowed for confirming an earlier award. */
 export const earlierAwardWorkingDays = 5;
+
+/** The time allowed for confirming a corrected score. It is short, because a whole bloc waits. */
+export const scoreCorrectionWorkingDays = 2;
 
 /** The time allowed for resolving a duplicate. */
 export const duplicateWorkingDays = 5;

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { NonNegativeInt, PositiveInt } from "../primitives.ts";
+import { NonNegativeInt, PositiveInt, Score } from "../primitives.ts";
 import { Letterhead, longLine, shortLine, SignatureBlock } from "./document.ts";
 
 /** A voter as listed in the minutes, with how they took part in the first round. */
@@ -49,7 +49,7 @@ export const MinutesNominee = z.object({
   needed: NonNegativeInt,
   rank: PositiveInt.optional(),
   /** The appraised score of a ranked nominee. */
-  score: z.int().optional(),
+  score: Score.optional(),
   /** The printed result: `Được chọn`, `Trả lại để bổ sung` or `Không đạt`. */
   outcome: shortLine,
 });

@@ -14,6 +14,7 @@ type Answer = { answer: string; to: string; from: string };
 type Amendment = { decision: string; number: string; reason: string };
 type FreezeEnd = { stage?: string; paper?: string; outcome: string; note: string };
 type GrantorAnswer = { answerCitation: string; name?: string; award?: string };
+type ScoreChange = { formerScore: string; score: string };
 type Session = { stage: string; session: string; title: string; reason: string };
 type Meeting = { stage: string; meeting: string; meetingHash: string; title: string; reason: string };
 /** The ballots are left out where their count would reveal how someone voted. */
@@ -48,6 +49,9 @@ export type EventFacts = {
   submitted: Version;
   "stage-opened": OpenStage;
   "stage-approved": { stage: string; score?: string };
+  "score-proposed": ScoreChange & { reason: string };
+  "score-corrected": ScoreChange & { reason: string };
+  "score-withdrawn": ScoreChange;
   "submission-issued": Record<"submission" | "submissionNumber" | "date" | "hash" | "through", string> & {
     stage?: string;
     kind?: string;

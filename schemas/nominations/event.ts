@@ -43,6 +43,10 @@ export const EventKind = z.enum([
   "submitted",
   "stage-opened",
   "stage-approved",
+  /** A correction of the appraised score was put to a second person, took effect, or was withdrawn. */
+  "score-proposed",
+  "score-corrected",
+  "score-withdrawn",
   /** The province issued a submission that lists the nomination. */
   "submission-issued",
   /** The answer of a grantor who decides on paper was recorded. */

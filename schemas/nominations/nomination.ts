@@ -1,7 +1,17 @@
 import * as z from "zod";
 import { AwardCodeSchema, SlotSchema, StageNameSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { AmendedLine } from "../documents/amended-line.ts";
-import { Digest, Id, Instant, LocalDate, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
+import {
+  Digest,
+  Id,
+  Instant,
+  LocalDate,
+  Slug,
+  NonNegativeInt,
+  PositiveInt,
+  NonEmptyString,
+  Score,
+} from "../primitives.ts";
 import { Seat, Account } from "../registry/registry.ts";
 import { GrantorAnswer, NumberAndDate, SubmissionReference } from "../submissions/submission-reference.ts";
 import { WaitHistory } from "../values/wait.ts";
@@ -143,7 +153,9 @@ export const Nomination = z.object({
   /** The unit's self-assessed score at the time of appraisal, if its cluster has a scale. */
   ownScore: z.int().min(0).max(100).optional(),
   /** The score given at appraisal, 0–100; breaks a tie in the flag quota. */
-  appraisedScore: z.int().min(0).max(100).optional(),
+  appraisedScore: Score.optional(),
+  /** A correction of that score, while it awaits a second person. Its bloc neither votes nor meets until then. */
+  proposedScore: z.object({ score: Score, reason: NonEmptyString, by: Account, at: Instant }).optional(),
   /** The number of consulted offices that raised a concern. */
   against: PositiveInt.optional(),
   /**

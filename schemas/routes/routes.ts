@@ -86,6 +86,7 @@ export const routes = {
   nominationQuestions: defineRoute("/nominations/{id}/questions"),
   nominationReport: defineRoute("/nominations/{id}/report"),
   nominationReturnNoticePdf: defineRoute("/nominations/{id}/returns/{visit}/notice.pdf"),
+  nominationScoreCorrection: defineRoute("/nominations/{id}/correct-score"),
   nominationScores: defineRoute("/nominations/{id}/scores"),
   nominationSubmit: defineRoute("/nominations/{id}/submit"),
   nominationWithdraw: defineRoute("/nominations/{id}/withdraw"),

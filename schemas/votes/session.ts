@@ -5,7 +5,7 @@ import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { Concern } from "../nominations/concern.ts";
 import { Merit } from "../nominations/merit.ts";
 import { ClusterVotes } from "../nominations/nomination.ts";
-import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString } from "../primitives.ts";
+import { Digest, Id, Instant, Slug, NonNegativeInt, PositiveInt, NonEmptyString, Score } from "../primitives.ts";
 import { PastAward, RoleName } from "../registry/registry.ts";
 import { VoteChoice } from "./ballot-answer.ts";
 import { EarlyVote } from "./early-vote.ts";
@@ -64,7 +64,7 @@ export const Candidate = z.object({
   dossierVersion: PositiveInt,
   dossierHash: Digest,
   merit: Merit.optional(),
-  appraisedScore: z.int().optional(),
+  appraisedScore: Score.optional(),
   /** The unit's self-assessed score and the checking alliance's score, on the cluster's scale. */
   ownScore: z.int().optional(),
   checkedScore: z.int().optional(),

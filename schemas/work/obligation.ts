@@ -15,9 +15,9 @@ export type Party = Seat | { readonly personId: string } | { readonly email: str
 
 /**
  * Why nobody can do the work now: a hold or a duplicate (both `hold`), the public's objection period, a running
- * session, an obstacle to opening one, or a step of the system's own.
+ * session, a score's correction, an obstacle to opening one, or a step of the system's own.
  */
-export type WaitReason = "hold" | "publication" | "session" | VoteObstacle | "system";
+export type WaitReason = "hold" | "publication" | "session" | "score" | VoteObstacle | "system";
 
 /** A due date, with the reminders and the escalation if the reminder policy covers the work. */
 export type Deadline = Pick<DeadlineFacts, "due"> & Partial<DeadlineFacts>;

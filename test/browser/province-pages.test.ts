@@ -72,6 +72,22 @@ it("has none on the pages that correct a filed number", async () => {
   expect(await page.locator("h1").innerText()).toContain("641");
 });
 
+it("has none on the pages that correct a score", async () => {
+  const path = `/nominations/${records.ranking[0]}/correct-score`;
+  await expectNoProblems(reviewer, path);
+  await expectNoProblemsWithErrors();
+  await page.locator("input[name=score]").fill("96,5");
+  await page.locator("textarea[name=reason]").fill("Gõ nhầm điểm");
+  await page.locator("main form button").click();
+  await page.getByText("Từ 90 thành 96,5 điểm").waitFor();
+  await expectNoProblems(leader, `/sessions/new?season=${season}&body=cluster&cluster=${bloc}`);
+
+  await expectNoProblems(demoUsers.desk, path);
+  await page.locator("input[name=score]").fill("96,5");
+  await page.locator("main form button").first().click();
+  expect(await page.locator(".scores strong").innerText()).toBe("96,5");
+});
+
 it("has none on the pages of blocs and their meetings", async () => {
   await expectNoProblems(reviewer, "/blocs");
   await expectNoProblems(reviewer, `/blocs/2022/${bloc}?alliance=${alliance}`);

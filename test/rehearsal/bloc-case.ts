@@ -50,7 +50,11 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   await uploadAndWaitForChecks(url, id, officer, papers);
   await submitNomination(url, id, officer);
   await host.settled();
-  await reviewByMail(url, reviewer, `${name}, Cờ`, { answer: "approve", score: "92" });
+  await reviewByMail(url, reviewer, `${name}, Cờ`, { answer: "approve", score: "29" });
+  await host.settled();
+  const correction = findPath(await province.open(`/nominations/${id}`), "/correct-score");
+  await submit(url, reviewer, correction, { score: "92,5", reason: "Gõ nhầm điểm" });
+  await submit(url, demoUsers.desk, correction, { score: "92,5" });
   await host.settled();
   const leader = await signedInBrowser(url, officer);
   const draft = await submit(url, officer, findPath(await leader.open("/blocs"), "/meetings/new"), {

@@ -1,3 +1,4 @@
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { MinutesMember, MinutesNominee, MinutesDocument } from "#schemas/documents/minutes-document.ts";
 import { fullWidth } from "./drawing/measures.ts";
 import type { LayoutBlock } from "./layout/layout-block.ts";
@@ -80,7 +81,7 @@ export function layoutNomineeTable(nominees: readonly MinutesNominee[]): LayoutB
 }
 
 const formatOutcome = ({ outcome, rank, score }: MinutesNominee): string =>
-  [outcome, rank !== undefined && `hạng\u00a0${rank}`, score !== undefined && `${score}\u00a0điểm`]
+  [outcome, rank !== undefined && `hạng\u00a0${rank}`, score !== undefined && `${formatFigure(score, "vi")}\u00a0điểm`]
     .filter(Boolean)
     .join("; ");
 

@@ -126,7 +126,8 @@ function findInterruption(
   sessions: readonly SessionSummary[],
   now: Instant,
 ): Partial<Interruption> {
-  const mayBeInterrupted = isBlocked(nomination) || sessions.some(({ state }) => state === "tied");
+  const mayBeInterrupted =
+    isBlocked(nomination) || nomination.proposedScore !== undefined || sessions.some(({ state }) => state === "tied");
   if (!mayBeInterrupted) return {};
   return findTurn(selectTurnFacts(nomination, { sessions, decisions: [] }), now)?.interruption ?? {};
 }

@@ -37,7 +37,7 @@ export function applyMove(input: MoveInput): Effect<NewEvent> {
   const edit = { before, after: edited };
   checkEdit(edit);
 
-  const effect = buildEffect({ ...edit.after, updatedAt: at }, input);
+  const effect = buildEffect({ ...withoutProposedScore(edit.after), updatedAt: at }, input);
   const answer = toStageOutcome(move);
   return {
     ...effect,
@@ -185,6 +185,11 @@ function close(nomination: Nomination, ending: NominationEnding, reason: string,
       ending === "lapsed" && hadNoPlace && !hasEndedWithUnit(closed) ? { ...closed, lapsedWithoutPlace: true } : closed,
     events: [closedEvent(ending, reason)],
   };
+}
+
+/** A score's correction waits only while the dossier waits for its vote. */
+function withoutProposedScore({ proposedScore: _proposedScore, ...nomination }: Nomination): Nomination {
+  return nomination;
 }
 
 function withoutWait({ wait: _wait, ...nomination }: Nomination): Nomination {

@@ -5,6 +5,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList, type SummaryRow } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
@@ -66,7 +67,7 @@ function buildRows({ nomination, stage, answer }: RecordedReview, language: Page
 
   const score = stage.stage === "appraisal" ? nomination.appraisedScore : undefined;
   return [
-    ...(score === undefined ? [] : [{ label: messages.score, value: `${score}/100` }]),
+    ...(score === undefined ? [] : [{ label: messages.score, value: `${formatFigure(score, language)}/100` }]),
     { label: messages.next, value: messages.then.advanced(nextStageTitle(nomination, stage.stage, language)) },
   ];
 }

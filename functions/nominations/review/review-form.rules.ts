@@ -7,7 +7,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ScoreLine } from "#schemas/nominations/scores.ts";
 import { type Language, Prose } from "#schemas/primitives.ts";
 import { mayEndAlone } from "../lifecycle/chosen.rules.ts";
-import { checkReasons, pointsFields, toGivenPoints, wholePoints } from "../scores/points-form.rules.ts";
+import { appraisedScoreField } from "../scores/appraised-score.rules.ts";
+import { checkReasons, pointsFields, toGivenPoints } from "../scores/points-form.rules.ts";
 import { reviewListMessages } from "./list/review-list.messages.ts";
 import { reviewMessages } from "./review.messages.ts";
 import { listReturnableParts, takesScore, returnPartTitle, type ReviewAnswer } from "./review.rules.ts";
@@ -34,13 +35,8 @@ const reasonLimits = { maxChars: 2000, printed: true } as const;
 
 /** A score breaks ties in a ranking, so an award that is not ranked needs none. */
 function scoreField(language: Language, award: AwardCode): FieldDefinition {
-  const { approve, errors } = reviewMessages[language];
-  const score = wholePoints({
-    label: approve.score,
-    hint: approve.scoreHint,
-    most: 100,
-    error: errors.score,
-  });
+  const { approve } = reviewMessages[language];
+  const score = appraisedScoreField(language, { label: approve.score, hint: approve.scoreHint });
   return getAward(award).perCluster ? score : field.optional(score);
 }
 
@@ -195,12 +191,7 @@ function toReview(values: FormValues, reviewed: Reviewed): ReviewAnswer {
 /** The form that approves several dossiers at once. None of them is ranked. */
 export function listReviewForm(language: Language, stages: readonly StageName[]) {
   const { choice, score: label, scoreHint: hint } = reviewListMessages[language];
-  const score = wholePoints({
-    label,
-    hint,
-    most: 100,
-    error: reviewMessages[language].errors.score,
-  });
+  const score = appraisedScoreField(language, { label, hint });
   return defineForm(language, {
     consent: field.consent({ label: choice }),
     score: field.when(

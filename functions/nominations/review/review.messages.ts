@@ -29,7 +29,7 @@ export const reviewMessages = defineMessages({
           ? "Hồ sơ hoàn tất các bước xét."
           : `Hồ sơ chuyển ngay sang bước “${next}”. Không rút lại được ý kiến này.`,
       score: "Điểm thẩm định",
-      scoreHint: "Số nguyên từ 0 đến 100, ví dụ: 87.",
+      scoreHint: "Từ 0 đến 100, có thể lẻ nửa điểm, ví dụ: 87 hoặc 96,5.",
       act: "Đồng ý với hồ sơ",
     },
     returnDossier: {
@@ -53,7 +53,6 @@ export const reviewMessages = defineMessages({
     notOfferedNext: "Những gì đã điền hợp lệ còn giữ ở dưới. Xin kiểm tra rồi gửi lại.",
     errors: {
       choose: "Chưa có gì được ghi. Chọn một ý kiến: đồng ý, trả lại hoặc không đồng ý",
-      score: "Điểm thẩm định phải là số nguyên từ 0 đến 100, ví dụ: 87",
       "nothing-returned": "Đánh dấu ít nhất một mục cần bổ sung",
       "reason-missing": (part: string) => `Ghi điều cần bổ sung ở “${part}”`,
       "reason-unticked": (part: string) => `Đánh dấu mục “${part}”, hoặc xóa điều đã ghi ở đó`,
@@ -121,7 +120,7 @@ export const reviewMessages = defineMessages({
           ? "The nomination has then passed every stage."
           : `The nomination moves on to “${next}” at once. This cannot be undone.`,
       score: "Appraised score",
-      scoreHint: "A whole number from 0 to 100, for example 87.",
+      scoreHint: "From 0 to 100, in whole or half points, for example 87 or 96.5.",
       act: "Approve the dossier",
     },
     returnDossier: {
@@ -145,7 +144,6 @@ export const reviewMessages = defineMessages({
     notOfferedNext: "What was filled in correctly is kept below. Please check and send again.",
     errors: {
       choose: "Nothing was recorded. Choose an answer: approve, return or refuse",
-      score: "The appraised score must be a whole number from 0 to 100, for example 87",
       "nothing-returned": "Tick at least one part to complete",
       "reason-missing": (part: string) => `Say what is missing in “${part}”`,
       "reason-unticked": (part: string) => `Tick “${part}”, or delete what is written there`,

@@ -10,7 +10,7 @@ type GivenColumn = Exclude<ScoreColumn, "self">;
 type FormValues = Readonly<Record<string, unknown>>;
 
 /** A field for a whole number of points from 0 to `most`. */
-export const wholePoints = (
+const wholePoints = (
   options: FieldTexts & {
     readonly error: string;
     readonly most: number;

@@ -56,6 +56,7 @@ export const scoreMessages = defineMessages({
     errors: {
       missing: (name: string) => `Ghi điểm cho “${name}”`,
       severalMissing: (count: number) => `Ghi điểm cho ${count} tiêu chí còn trống`,
+      appraised: "Điểm thẩm định phải theo thang từ 0 đến 100 và chỉ lẻ đến nửa điểm, ví dụ: 87 hoặc 96,5",
       most: (name: string, most: number) => `Điểm cho “${name}” phải là số nguyên từ 0 đến ${most}`,
       long: (name: string) => `Viết ngắn lại ở “${name}”`,
       unexplained: (name: string) => `Ghi lý do vì sao điểm cho “${name}” khác nhiều`,
@@ -109,6 +110,8 @@ export const scoreMessages = defineMessages({
     errors: {
       missing: (name) => `Give points for “${name}”`,
       severalMissing: (count) => `Give points for the ${count} criteria that have none`,
+      appraised:
+        "The appraised score must be on the scale from 0 to 100, in whole or half points, for example 87 or 96.5",
       most: (name, most) => `The points for “${name}” must be a whole number from 0 to ${most}`,
       long: (name) => `Please shorten your text for “${name}”`,
       unexplained: (name) => `Say why the points for “${name}” differ so much`,

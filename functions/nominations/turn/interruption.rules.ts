@@ -1,25 +1,28 @@
-import { duplicateWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
+import { duplicateWorkingDays, scoreCorrectionWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
 import { seatRules } from "#schemas/catalogue/seat-rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import type { Seat } from "#schemas/registry/registry.ts";
+import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { awaitsUnblocking, isDuplicate } from "#schemas/rules/blocks.rules.ts";
 import { deadlineFacts, objectionDeadline } from "#schemas/rules/deadline.rules.ts";
 import { stopsHolder } from "#schemas/values/wait.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { administratorSeat, type Deadline, deskSeat } from "#schemas/work/obligation.ts";
+import { isSecondScorer } from "../scores/correction/score-correction.rules.ts";
 
 /** Other work that a stage must wait for. Its task and the dossier's turn both read it. */
 export type Interruption = {
-  readonly kind: "duplicate" | "freeze" | "objection" | "other-awardee" | "refusal" | "tie" | "vote-obstacle";
+  readonly kind: "duplicate" | "freeze" | "objection" | "other-awardee" | "refusal" | "score" | "tie" | "vote-obstacle";
   /** It belongs to the first in which somebody may act. Empty if an earlier release did not store who was asked. */
   readonly seats: readonly Seat[];
   /** Set if only those holders may act who were sent a link. */
   readonly askedIds?: readonly string[] | undefined;
   /** Set if nobody may do it in their own case. */
   readonly excludesOwnCase?: true;
+  /** Set if it needs a second person, whom the seat alone does not identify. */
+  readonly isSecondPerson?: (person: Person) => boolean;
   readonly since: Instant;
   readonly deadline: Deadline | undefined;
 };
@@ -80,6 +83,22 @@ export function findProposedRefusal({ refusal, state }: ListedNomination, now: I
     askedIds: approvers.map(({ personId }) => personId),
     since,
     deadline: toDeadline(dueAfterWorkingDays(since, seatRules.workingDaysToAgree), now),
+  };
+}
+
+export function findScoreCorrection(nomination: ListedNomination, now: Instant): Interruption | undefined {
+  const { proposedScore, allianceId } = nomination;
+  if (!proposedScore) return undefined;
+
+  const since = proposedScore.at;
+  const due = dueAfterWorkingDays(since, scoreCorrectionWorkingDays);
+  return {
+    kind: "score",
+    seats: [{ role: "reviewer", organisationId: allianceId }, deskSeat, administratorSeat],
+    excludesOwnCase: true,
+    isSecondPerson: (person) => isSecondScorer(nomination, person),
+    since,
+    deadline: deadlineFacts({ party: "score-confirmer", since, due }, now),
   };
 }
 

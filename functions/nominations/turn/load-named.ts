@@ -40,7 +40,7 @@ async function loadSeat(
   offices: readonly PersonRole[] | undefined,
 ) {
   const { clock, registry } = deps;
-  const { askedIds, excludesOwnCase } = interruption;
+  const { askedIds, excludesOwnCase, isSecondPerson } = interruption;
   const today = toLocalDate(clock.now());
 
   const loadHolder = async (role: PersonRole) => {
@@ -51,7 +51,8 @@ async function loadSeat(
     if (!person) return [];
 
     const isBarred = seats !== undefined && (await isBarredAtDesk(deps, nomination, { person, seats }));
-    return [{ person, role, isAsked: !isBarred && (askedIds?.includes(person.id) ?? true) }];
+    const mayAct = !isBarred && (isSecondPerson?.(person) ?? true);
+    return [{ person, role, isAsked: mayAct && (askedIds?.includes(person.id) ?? true) }];
   };
 
   const terms = offices ?? (await registry.listSeatsByOrganisation(seat.organisationId));

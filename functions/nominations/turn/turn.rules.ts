@@ -20,6 +20,7 @@ import { findDecisionStep, leaderSeats, withPassingOn } from "./decision-step.ru
 import {
   describeBlockedDecision,
   findOwnInterruption,
+  findScoreCorrection,
   findTie,
   findVoteObstacle,
   type Interruption,
@@ -34,6 +35,7 @@ export const waitSubjects = [
   "cluster",
   "bloc",
   "publication",
+  "score",
   "vote",
   "next-vote",
   "ballots",
@@ -117,6 +119,7 @@ function findInterruption(
 ): Interruption | undefined {
   if (waitsFor === "hold") return findOwnInterruption(facts, now);
   if (waitsFor === "other-awardee") return facts.decision && describeBlockedDecision(facts.decision);
+  if (waitsFor === "score") return findScoreCorrection(facts.nomination, now);
   if (waitsFor === "vote") return findVoteObstacle(facts.nomination, deadline);
   return facts.hidesTie ? undefined : findTie(session, now);
 }
@@ -165,6 +168,8 @@ function findDecisionTurn(facts: TurnFacts, now: Instant): Turn {
 /** While its body votes, nobody is asked to open another vote, so a nominee who was left out has no deadline. */
 function findVoteTurn({ nomination, vote }: TurnFacts, now: Instant): Turn {
   const turn = toStoredTurn(nomination, findOpeningSubject(nomination, now), now);
+  if (nomination.proposedScore) return { ...turn, waitsFor: "score", deadline: undefined };
+
   const session = vote?.session;
   if (!session || nomination.blocMeeting) return turn;
   if (!isOnList(session, nomination)) return { ...turn, waitsFor: "next-vote", deadline: undefined };

@@ -51,6 +51,11 @@ export type NominationChange = {
    * raises its `SubmitCount`.
    */
   readonly submitter?: Organisation | undefined;
+  /**
+   * How many openings its bloc had, for a change that must precede the vote. The write counts as one more, so of this
+   * change and a concurrent vote or meeting, the later throws `StaleWrite`.
+   */
+  readonly beforeVote?: { readonly clusterId: string; readonly openings: number } | undefined;
   readonly events: readonly NewEvent[];
   /** The stage record to write. Its version is the optimistic lock (0 for a new record). */
   readonly stage?: StageRecord;

@@ -19,7 +19,7 @@ export type ClusterYear = {
 
 /** What a voting body had opened when its free places were counted. */
 export type Openings = {
-  /** The number of sessions that the voting body had opened in the season. */
+  /** Rises with each session, meeting and score correction of the voting body in the season. */
   readonly openings: number;
   readonly clusterYear?: ClusterYear | undefined;
 };

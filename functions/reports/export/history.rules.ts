@@ -14,13 +14,15 @@ const openFacts: ReadonlySet<string> = new Set<keyof NominationEvent["facts"]>(
       ["stage", "organisation", "due", "version", "score", "number", "name", "formerName", "askedIn"],
       ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
       ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
-      ["onPaper", "papersCameBy", "formerWriter", "reply", "formerLine", "line", "revision"],
+      ["onPaper", "papersCameBy", "formerWriter", "reply", "formerLine", "line", "revision", "formerScore"],
     ] as const
   ).flat(),
 );
 
 const kindsWithOpenReason: ReadonlySet<NominationEvent["kind"]> = new Set([
   "stage-approved",
+  "score-proposed",
+  "score-corrected",
   "returned",
   "rejected",
   "voted",

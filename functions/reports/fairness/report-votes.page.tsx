@@ -1,6 +1,7 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { fairnessRules } from "#schemas/catalogue/reports/fairness-rules.ts";
 import type { RankComparison } from "#schemas/report-sums.ts";
@@ -65,7 +66,7 @@ function SessionRanks({ comparison }: SessionRanksProps) {
               <span class="facts">{chosen ? messages.chosen : messages.notChosen}</span>
             </>
           ),
-          score,
+          score: formatFigure(score, language),
           byScore,
           byVotes,
           gap: Math.abs(byScore - byVotes),

@@ -11,6 +11,7 @@ import { freezeMessages } from "#functions/nominations/eligibility/freeze.messag
 import { freezeEventKinds } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { officeMessages } from "#functions/nominations/questions/offices.messages.ts";
 import { parseOfficeVerdict } from "#functions/nominations/questions/offices.rules.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { isSlot, slots } from "#schemas/catalogue/documents/slots.ts";
 import { isStage, getStageRule, type StageName } from "#schemas/catalogue/stages.ts";
@@ -72,15 +73,22 @@ function formatStageTitle(stage: StageName, award: AwardCode | undefined, langua
 /** What was decided, confirmed, scored or issued. */
 function describeResult({ kind, facts }: NominationEvent, language: Language): OptionalLine[] {
   const messages = timelineMessages[language];
-  const { number, head, facts: confirmed, score } = facts;
+  const { number, head, facts: confirmed } = facts;
 
   return [
     number === undefined ? undefined : messages.decision(number),
     head === undefined ? undefined : messages.head(head),
     confirmed ? messages.confirmed(formatFactNames(confirmed, language)) : undefined,
-    score === undefined || kind === "stage-approved" ? undefined : messages.score(score),
+    kind === "stage-approved" ? undefined : describeScore(facts, language),
     kind === "submission-issued" || kind === "submission-renumbered" ? formatIssuedPaper(facts, language) : undefined,
   ];
+}
+
+function describeScore({ score, formerScore }: NominationEvent["facts"], language: Language): OptionalLine {
+  const messages = timelineMessages[language];
+  if (score === undefined) return undefined;
+  if (formerScore === undefined) return messages.score(score);
+  return messages.scoreChange(formatFigure(Number(formerScore), language), formatFigure(Number(score), language));
 }
 
 function formatIssuedPaper(facts: NominationEvent["facts"], language: Language): string {

@@ -13,6 +13,7 @@ import { NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormField } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { type AwardCode, getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
@@ -173,12 +174,14 @@ function GroupCard({ award, nominees, ...props }: GroupProps) {
 
 /** Says from how many provinces a group's nominees come, and the range of their scores. */
 function GroupSpread({ nominees }: Pick<GroupProps, "nominees">) {
-  const messages = groupMessages[usePageContext().language];
+  const { language } = usePageContext();
+  const messages = groupMessages[language];
   const scores = nominees.flatMap(({ appraisedScore }) => appraisedScore ?? []);
+  const format = (score: number) => formatFigure(score, language);
   return (
     <p class="facts">
       {messages.provinces(new Set(nominees.map(({ province }) => province)).size)}
-      {scores.length > 0 && ` · ${messages.scores(Math.min(...scores), Math.max(...scores))}`}
+      {scores.length > 0 && ` · ${messages.scores(format(Math.min(...scores)), format(Math.max(...scores)))}`}
       {scores.length > 0 && scores.length < nominees.length && ` ${messages.scored(scores.length, nominees.length)}`}
     </p>
   );

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
@@ -34,7 +35,7 @@ export const ballotMessages = defineMessages({
     hasDeclared: "Có khen thưởng tự khai, chưa xác nhận",
     showBeside: "Hiện hồ sơ ở bên trái",
     pane: "Hồ sơ của đối tượng được chọn",
-    score: (score: number) => `Điểm thẩm định: ${score}/100`,
+    score: (score: number) => `Điểm thẩm định: ${formatFigure(score, "vi")}/100`,
     own: (score: number) => `Tự chấm: ${score}/100`,
     checked: (score: number | undefined) => `Kiểm tra chéo: ${score ?? "chưa có"}`,
     recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh.",
@@ -150,7 +151,7 @@ export const ballotMessages = defineMessages({
     hasDeclared: "It declares awards that are not yet confirmed",
     showBeside: "Show the dossier on the left",
     pane: "Dossier of the selected nominee",
-    score: (score: number) => `Appraised score: ${score}/100`,
+    score: (score: number) => `Appraised score: ${formatFigure(score, "en")}/100`,
     own: (score) => `Self-assessed score: ${score}/100`,
     checked: (score) => `Checked by another alliance: ${score ?? "not yet"}`,
     recused: "You do not vote on this nominee: same unit or province.",

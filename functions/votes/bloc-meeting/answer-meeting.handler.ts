@@ -217,6 +217,7 @@ async function send(deps: MeetingDeps, context: Context, sent: ActedBy): Promise
   if (!(await hasConfirmer(deps, bloc, authorIds))) return refuse(noConfirmerIn(bloc));
 
   const choices = await loadMeetingChoices(deps, context);
+  if (choices.awaitingScore.length > 0) return refuse("score");
   if (choices.ballotObstacle) return refuse(choices.ballotObstacle);
   if (!isMeetingCurrent(meeting, choices)) {
     // After a double click, the nominees are taken by this very record. The retry then finds it sent.

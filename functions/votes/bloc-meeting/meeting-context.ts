@@ -1,6 +1,7 @@
 import { parseWorkerCounts } from "#functions/nominations/achievement-report/reported-figures.rules.ts";
 import { loadConcerns } from "#functions/nominations/concerns/load-concerns.ts";
 import type { NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
+import { loadAwaitingScore } from "#functions/nominations/scores/correction/load-correction.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
@@ -46,6 +47,8 @@ type MeetingContext = MeetingChoices &
   Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings"> & {
     /** Set if a cancelled ballot on one of the nominees must be repeated, so that a meeting cannot decide. */
     readonly ballotObstacle: MeetingObstacle | undefined;
+    /** The nominations whose corrected score the meeting must wait for. Read after `openings`, which a later one raises. */
+    readonly awaitingScore: readonly ListedNomination[];
     readonly listed: readonly ListedNomination[];
     readonly ineligible: readonly IneligibleNomination[];
   };
@@ -92,6 +95,7 @@ export async function loadMeetingChoices(
     conference,
     listed,
     ineligible,
+    awaitingScore: await loadAwaitingScore(deps, waiting.nominations),
     ballotObstacle: findBallotObstacle(ballotOnly, conference, today),
     ...findEarlierCancellations(waiting.earlier, new Set(listedIds)),
     proposals: { waiting: listed, earlier: earlierProposals },

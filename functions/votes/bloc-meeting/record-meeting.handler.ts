@@ -44,7 +44,8 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
     ]);
     if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
 
-    const props = { season, bloc, draft, ineligible: choices.ineligible, early: choices.early };
+    const { ineligible, early, awaitingScore } = choices;
+    const props = { season, bloc, draft, ineligible, early, awaitingScore };
     const obstacle = findObstacle(choices, bloc, canBeConfirmed);
     if (obstacle)
       return htmlReply(pageContext, RecordMeetingPage, { ...props, obstacle }, request.method === "GET" ? 200 : 409);
@@ -86,11 +87,12 @@ function deriveDraftId(
 }
 
 function findObstacle(
-  { nominees, ballotObstacle }: Awaited<ReturnType<typeof loadMeetingChoices>>,
+  { nominees, awaitingScore, ballotObstacle }: Awaited<ReturnType<typeof loadMeetingChoices>>,
   bloc: BlocInSeason["bloc"],
   canBeConfirmed: boolean,
 ) {
   if (nominees.length === 0) return "empty";
+  if (awaitingScore.length > 0) return "score";
   if (ballotObstacle) return ballotObstacle;
   return canBeConfirmed ? undefined : noConfirmerIn(bloc);
 }

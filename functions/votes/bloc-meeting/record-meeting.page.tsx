@@ -1,9 +1,11 @@
 import { ListedConcerns, type NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
+import { AwaitingScoreNotice } from "#functions/nominations/scores/correction/correction-parts.page.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
@@ -20,13 +22,15 @@ type Props = {
   readonly bloc: Cluster;
   readonly draft: BlocMeeting | undefined;
   readonly ineligible: readonly IneligibleNomination[];
+  readonly awaitingScore: readonly ListedNomination[];
   readonly early: EarlyVote | undefined;
   readonly nominees?: readonly NomineeConcerns[];
   readonly form?: FormState;
   readonly obstacle?: MeetingObstacle;
 };
 
-export function RecordMeetingPage({ season, bloc, draft, ineligible, early, nominees = [], form, obstacle }: Props) {
+export function RecordMeetingPage(props: Props) {
+  const { season, bloc, draft, ineligible, awaitingScore, early, nominees = [], form, obstacle } = props;
   const { language } = usePageContext();
   const messages = blocMeetingMessages[language];
   return (
@@ -37,8 +41,9 @@ export function RecordMeetingPage({ season, bloc, draft, ineligible, early, nomi
         caption={`${bloc.name} · ${season.name}`}
         {...(form && { lead: messages.lead })}
       />
-      {obstacle && <p class="empty">{messages.obstacles[obstacle]}</p>}
-      {obstacle && obstacle !== "empty" && obstacle !== "regulation" && (
+      <AwaitingScoreNotice nominations={awaitingScore} />
+      {obstacle && obstacle !== "score" && <p class="empty">{messages.obstacles[obstacle]}</p>}
+      {obstacle && !["empty", "regulation", "score"].includes(obstacle) && (
         <p class="action">
           <a href={newBlocSessionPath(season, bloc)}>{messages.ballotInstead}</a>
         </p>

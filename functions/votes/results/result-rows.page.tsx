@@ -4,6 +4,7 @@ import { maxUnfoldedItems, NameFolds } from "#functions/platform/components/fold
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { type IconName, StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { Session } from "#schemas/votes/session.ts";
@@ -147,7 +148,8 @@ const answers = ["agree", "returned", "disagree", "abstain"] as const;
 
 /** Withheld counts are zero, and so are left out. */
 function Counts({ result, score }: { readonly result: PublishedResult; readonly score: number | undefined }) {
-  const { columns } = sessionMessages[usePageContext().language].show;
+  const { language } = usePageContext();
+  const { columns } = sessionMessages[language].show;
   const { needed, basis } = result;
   const hasBar = !result.withheld && basis > 0;
   const figure = (key: keyof typeof columns, value: number | string | undefined, markWidth = 0) =>
@@ -170,7 +172,7 @@ function Counts({ result, score }: { readonly result: PublishedResult; readonly 
         {figure("recused", result.recused)}
         {figure("absent", result.absent)}
         {basis > 0 && figure("needed", `${needed}/${basis}`, hasBar ? 2 : 0)}
-        {figure("score", score)}
+        {figure("score", score && formatFigure(score, language))}
       </p>
     </div>
   );

@@ -7,6 +7,7 @@ import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { Prose } from "#schemas/primitives.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
@@ -92,7 +93,10 @@ function RoundCountsTable({ session, options }: Pick<Props, "session" | "options
   const scores = {
     key: "score",
     title: columns.score,
-    cellFor: (id: string) => String(candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore ?? "–"),
+    cellFor: (id: string) => {
+      const score = candidates.find(({ nominationId }) => nominationId === id)?.appraisedScore;
+      return score === undefined ? "–" : formatFigure(score, language);
+    },
   };
 
   // On a phone each row becomes a card, so omit columns that are zero or empty for every nominee.

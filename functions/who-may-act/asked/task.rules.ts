@@ -50,7 +50,7 @@ export function findPassOnTime({ deadline, isStage, takesOver }: Work, now: Inst
 
 /** Whether the work's clock is stopped: nobody is late, and nothing passes on. */
 export const isPaused = ({ blockedBy }: Work): boolean =>
-  blockedBy === "hold" || blockedBy === "publication" || blockedBy === "session";
+  blockedBy === "hold" || blockedBy === "publication" || blockedBy === "session" || blockedBy === "score";
 
 export const isLate = (work: Work, now: Instant): boolean =>
   work.deadline !== undefined && work.deadline.due < now && !work.isOptional && !isPaused(work);

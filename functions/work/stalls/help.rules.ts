@@ -73,6 +73,7 @@ const decidingActions: ReadonlySet<HelpAction["name"]> = new Set([
   "objection",
   "duplicate",
   "refusal",
+  "score",
 ]);
 
 /** Lists what a viewer at the desk can do for a waiting nomination, the most helpful action first. */
@@ -91,7 +92,7 @@ function listPossibleRemedies(facts: HelpFacts): readonly Remedy[] {
   if (turn?.waitsFor === "other-awardee" && wait.decision && !stall)
     return [{ name: "decision", href: routes.decision(wait.decision.id) }];
 
-  const isOpen = work !== undefined && work.blockedBy !== "hold";
+  const isOpen = work !== undefined && work.blockedBy !== "hold" && work.blockedBy !== "score";
   const nextSteps = isOpen ? withoutOwnReminder(facts, listNextSteps(facts, work)) : [];
   const steps = correctMisleadingSteps(nextSteps, { ...wait, people: wait.eligible });
   const handOvers = isOpen ? listHandOvers(facts, work) : [];

@@ -128,6 +128,7 @@ export function listInterruptionRemedies(kind: Interruption["kind"], nominationI
     objection: [{ name: "objection", href: routes.deskNominationObjections(nominationId) }],
     duplicate: [{ name: "duplicate", href: routes.deskNominationDuplicate(nominationId) }],
     refusal: [{ name: "refusal", href: routes.deskNominationRefuse(nominationId) }],
+    score: [{ name: "score", href: routes.nominationScoreCorrection(nominationId) }],
     tie: [{ name: "phoneChair" }],
   };
   return remedies[kind] ?? [];

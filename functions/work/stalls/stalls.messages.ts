@@ -34,6 +34,7 @@ export const stallMessages = defineMessages({
     causes: {
       objection: "Có ý kiến phản đối chưa được trả lời",
       refusal: "Đề nghị không khen thưởng chưa được người thứ hai trả lời",
+      score: "Điểm thẩm định được sửa chưa được xác nhận",
       duplicate: "Hồ sơ trùng chưa được xử lý",
       tie: "Phiên có hồ sơ xếp ngang nhau, người được mời chưa quyết định",
     },
@@ -110,6 +111,7 @@ export const stallMessages = defineMessages({
       reassign: "Chuyển nơi khác thẩm định",
       objection: "Trả lời ý kiến",
       refusal: "Xem đề nghị",
+      score: "Xem đề nghị sửa điểm",
       duplicate: "Xử lý hồ sơ trùng",
       phoneChair: "Hệ thống tự nhắc người này qua thư; nếu cần gấp, xin gọi điện.",
       blocBy: "Người thẩm định của tỉnh xếp được đơn vị vào khối.",
@@ -140,6 +142,7 @@ export const stallMessages = defineMessages({
     causes: {
       objection: "An objection has had no answer",
       refusal: "A proposed refusal has had no second approval",
+      score: "A corrected score has not been confirmed",
       duplicate: "A duplicate has not been resolved",
       tie: "A tie in the vote has not been broken",
     },
@@ -218,6 +221,7 @@ export const stallMessages = defineMessages({
       reassign: "Reassign",
       objection: "Answer the objection",
       refusal: "See the proposal",
+      score: "See the proposed score",
       duplicate: "Resolve the duplicate",
       phoneChair: "The system reminds this person by email; if it is urgent, please phone.",
       blocBy: "The province’s reviewer can put the unit in a bloc.",
@@ -273,7 +277,7 @@ export function findDelay(
 export function describeDelay({ nomination, turn }: DelayedDossier, language: Language): string {
   const { causes, delays } = stallMessages[language];
   const kind = turn?.interruption?.kind;
-  if (kind === "tie" || kind === "duplicate" || kind === "objection" || kind === "refusal") return causes[kind];
+  if (kind && kind !== "freeze" && kind !== "other-awardee" && kind !== "vote-obstacle") return causes[kind];
 
   const waitsFor = turn?.waitsFor;
   if (waitsFor === "meeting") return delays.meeting;

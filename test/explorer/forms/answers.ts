@@ -82,7 +82,8 @@ export function listAnswers(control: Control, filling: Filling): string[] {
     [/^year$/, () => [String(world.year), String(world.year + 1), String(world.year - 1)]],
     [/^number$/, () => [number(1, 900), `${number(1, 900)}/QĐ-UBND`]],
     // Few different scores, so that votes end in ties.
-    [/^(score|percent)$/, () => [number(89, 90), "70"]],
+    [/^score$/, () => [number(89, 90), "70", "89,5"]],
+    [/^percent$/, () => [number(89, 90), "70"]],
     [/^points-/, () => [number(9, 10), "5"]],
     [/^agree-/, () => [...mentionedNumbers, "4", "3"]],
     [/^present$/, () => [...mentionedNumbers, "4", "3"]],

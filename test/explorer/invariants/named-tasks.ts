@@ -141,6 +141,8 @@ export function listInterruptions({ records }: World, dossier: Nomination): Expe
   const block = findBlock(dossier);
   if (decision ? blocksDecision(decision, block) : block) return listOwnBlocks(dossier);
 
+  if (dossier.proposedScore) return [{ kinds: ["score", "ownScore"], subject: dossier.nominee.name }];
+
   const awardees =
     decision?.awardees.flatMap(({ nominationId }) => records.find("nomination", nominationId) ?? []) ?? [];
   if (decision && awardees.some((one) => blocksDecision(decision, findBlock(one))))

@@ -12,7 +12,9 @@ export function watchScores(world: World) {
   /** The groups on whose scale a dossier was submitted. */
   const used = new Set<string | undefined>();
   return async (changes: readonly Change[]) => {
-    for (const { kind, before, after } of changes) {
+    for (const change of changes) {
+      checkCorrection(world, change);
+      const { kind, before, after } = change;
       if (kind === "nomination" && after.state === "in-stage" && after.scoreSheet) {
         checkPoints(world, after);
         if (before?.state === "in-stage") continue;
@@ -24,6 +26,28 @@ export function watchScores(world: World) {
         world.fail("scores fit their scale", "replaced", `The scale of ${after.clusterId} was replaced after its use`);
     }
   };
+}
+
+/** No vote or meeting takes a dossier whose score is being corrected, and none sees a score change afterwards. */
+function checkCorrection(world: World, { kind, before, after }: Change) {
+  const { records } = world;
+  const fail = (key: string, id: string) => world.fail("a score stands once it decides", key, `${id}: ${key}`);
+  const listed = [
+    ...(kind === "session" && !before ? after.candidates : []),
+    ...(kind === "meeting" && after.state === "waiting" && before?.state === "draft" ? after.entries : []),
+  ];
+  for (const { nominationId } of listed)
+    if (records.find("nomination", nominationId)?.proposedScore) fail("listed while a correction waits", nominationId);
+
+  if (kind !== "nomination" || before?.appraisedScore === undefined) return;
+  if (after.proposedScore && after.state !== "in-stage") fail("a correction outlives its stage", after.id);
+
+  const isCorrected = before.appraisedScore !== after.appraisedScore && before.visit === after.visit;
+  const lists = [
+    ...records.all("session").flatMap(({ state, candidates }) => (state === "cancelled" ? [] : candidates)),
+    ...records.all("meeting").flatMap(({ state, entries }) => (state === "draft" ? [] : entries)),
+  ];
+  if (isCorrected && lists.some(({ nominationId }) => nominationId === after.id)) fail("corrected late", after.id);
 }
 
 function checkPoints(world: World, { id, scoreSheet }: Nomination) {

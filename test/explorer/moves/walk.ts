@@ -17,7 +17,7 @@ const weights = { primary: 12, secondary: 3, danger: 1, plain: 0.5 };
 
 /** A dutiful person goes to these pages only if a task leads straight there. */
 const disturbing =
-  /^\/(receipts|nominees|verify)|(freeze|duplicate|withdraw|refuse|replace|cancel|end|scale|stand-in|amend.*|questions|deputy)$|mergers/;
+  /^\/(receipts|nominees|verify)|(freeze|duplicate|withdraw|refuse|replace|cancel|end|scale|stand-in|amend.*|questions|deputy|correct-score)$|mergers/;
 
 /** The pages that enter or correct an award, begin a dossier or a campaign, register a unit or commend by list. */
 const newWork = /^\/(units\/[^/]+\/earlier-awards|(nominations|nominations\/lists|campaigns)\/new|join)\b|[?&]commend=/;

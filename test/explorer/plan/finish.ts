@@ -9,7 +9,7 @@ import type { Intent, Move } from "../moves/step.ts";
 import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
-import { visit } from "./scenes.ts";
+import { correctedScore, visit } from "./scenes.ts";
 import { isFutileDraft, loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
 import { askOperator, meetInSmallClusters, remedyStalls } from "./stalls.ts";
 import { listWaiting } from "./waiting.ts";
@@ -28,6 +28,7 @@ const chasingKinds = new Set([
   "stalled",
   "takeOver",
   "silentReviewer",
+  "ownScore",
   "lateRefusal",
   "unanswerableRefusal",
 ]);
@@ -116,6 +117,7 @@ async function* doTasks(
         yield { ...task, goal: "/desk/nominations/{id}/refuse", sending: "once" };
         continue;
       }
+      if (kind === "score") yield { ...task, goal: "/nominations/{id}/correct-score", fields: correctedScore };
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);
       if (kind === "dispatch") {
         if (idleRounds > 2) yield* endSecondProposals(world, person.id);

@@ -69,6 +69,28 @@ export const uploadScale = ({ year }: World, who: string, groupId: string): Move
 const hasNomination = ({ records }: World, unitId: string, seasonId: string, award: string) =>
   records.all("nomination").some((one) => one.ownerId === unitId && one.seasonId === seasonId && one.award === award);
 
+/** No appraisal gives this score, so it always differs from the recorded one. */
+export const correctedScore = { score: ["96,5"] };
+
+export const correctScore = (who: string, id: string): Move =>
+  send(who, `/nominations/${id}/correct-score`, correctedScore);
+
+/** A score is corrected, and the bloc's leader tries to vote before anybody has confirmed it. */
+const scoreScene: Scene = (world, chooser) => {
+  const { season, units, reviewer } = pickProvince(world, chooser, "FLAG_PROVINCE");
+  const unit = units.find(({ id }) => groupOf(world, id) && !hasNomination(world, id, season, "FLAG_PROVINCE"))?.id;
+  const bloc = unit === undefined ? undefined : groupOf(world, unit);
+  if (unit === undefined || !bloc) return [];
+  return [
+    [
+      { move: "nominate", unit, season, award: "FLAG_PROVINCE" },
+      task(reviewer, "review"),
+      { move: "correct-score", who: reviewer, unit },
+      visit(`officer@${bloc.leader}`, `/sessions/new?season=${season}&cluster=${bloc.id}&body=cluster`),
+    ],
+  ];
+};
+
 const blocScene =
   (by: "ballot" | "meeting"): Scene =>
   (world, chooser) => {

@@ -1,4 +1,5 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { awaitedSeat } from "#schemas/rules/open-counts.rules.ts";
 import { awaitsDispatch, isOfficeDossier, isProvincial } from "#schemas/rules/provincial.rules.ts";
@@ -17,7 +18,7 @@ export const buildIndexKeys = (nomination: Nomination) => ({
   ...(nomination.state !== "closed" &&
     nomination.holder && {
       holderPK: indexPartitions.holderOfSeat(
-        awaitedSeat(nomination, nomination.holder),
+        getQueueSeat(nomination, nomination.holder),
         awaitsVote(nomination) || awaitsDispatch(nomination),
       ),
       holderSK: buildQueueSortKey(nomination, nomination.holder),
@@ -45,6 +46,12 @@ export const buildIndexKeys = (nomination: Nomination) => ({
       queueSK: `${nomination.allianceId}#${buildDueSortKey(nomination)}`,
     }),
 });
+
+/** A score's correction is queued with the province's reviewers, whose home pages would otherwise miss it. */
+function getQueueSeat(nomination: Nomination, holder: Seat): Seat {
+  const { proposedScore, allianceId } = nomination;
+  return proposedScore ? { role: "reviewer", organisationId: allianceId } : awaitedSeat(nomination, holder);
+}
 
 function getQueuePartition({ seasonId, state, route, current, clusterId }: Nomination): string {
   const stage = state === "draft" ? state : (route[current]?.name ?? "draft");

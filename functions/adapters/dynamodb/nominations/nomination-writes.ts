@@ -63,6 +63,7 @@ export async function prepareNominationSave(
     ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
     ...(change.decision ? buildDecisionWrites(change.decision) : []),
     ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
+    ...(change.beforeVote ? [buildOpeningsBump(saved, change.beforeVote)] : []),
     ...buildHistoryWrites(saved, chained),
     ...(stage ? [buildStageWrite(stage), ...buildStageSumWrites(saved, stage)] : []),
     ...buildDossierWrites(change),
@@ -155,6 +156,15 @@ const buildDecisionVersionBump = ({ id, version }: Pick<Decision, "id" | "versio
   set: { version: version + 1 },
   when: { version },
 });
+
+function buildOpeningsBump(
+  { seasonId }: Nomination,
+  { clusterId, openings }: NonNullable<NominationChange["beforeVote"]>,
+): TableWrite {
+  const key = keys.bodySessions(seasonId, "cluster", clusterId);
+  if (openings === 0) return { put: { ...key, sessionIds: [], version: 1 }, when: "absent" };
+  return { at: key, set: { version: openings + 1 }, when: { version: openings } };
+}
 
 function buildNominationClaim({ id }: Nomination, { isRival, ...claim }: NominationClaim): TableWrite[] {
   const write = buildClaimWrite({

@@ -1,6 +1,7 @@
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
@@ -78,12 +79,13 @@ export function SummaryCard(props: Props) {
 }
 
 function ScoreMeter({ label, total }: { readonly label: string; readonly total: number | undefined }) {
+  const { language } = usePageContext();
   if (total === undefined) return null;
   return (
     <div>
       <dt>{label}</dt>
       <dd>
-        <strong>{total}</strong> /100
+        <strong>{formatFigure(total, language)}</strong> /100
         <svg class="meter" aria-hidden="true">
           <rect width={`${total}%`} height={5} />
         </svg>

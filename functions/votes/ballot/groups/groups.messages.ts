@@ -9,7 +9,7 @@ export const groupMessages = defineMessages({
     readFirst: (count: number, total: number) => `${count} trong ${total} đối tượng cần đọc kỹ`,
     noVote: "Không bỏ phiếu",
     provinces: (count: number) => `${count} tỉnh, thành phố`,
-    scores: (min: number, max: number) => (min === max ? `Điểm ${min}` : `Điểm từ ${min} đến ${max}`),
+    scores: (min: string, max: string) => (min === max ? `Điểm ${min}` : `Điểm từ ${min} đến ${max}`),
     scored: (count: number, total: number) => `(chỉ ${count} trong ${total} đối tượng có điểm)`,
     names: "Xem tên, cho ý kiến riêng",
     question: (award: string) => `Ý kiến chung cho danh sách ${award}, trừ đối tượng có ý kiến riêng`,

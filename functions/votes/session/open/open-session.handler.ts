@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { lacksConfirmedPrize } from "#functions/nominations/prize/prize.rules.ts";
+import { selectAwaitingScore } from "#functions/nominations/scores/correction/score-correction.rules.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
@@ -35,7 +36,7 @@ import { checkSessionEligibility, type SessionEligibility } from "./check-sessio
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
-import { type PrepareSessionResult, prepareSession } from "./prepare-session.ts";
+import { type PrepareSessionResult, prepareSession, validateScores } from "./prepare-session.ts";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import { loadRequestedBody } from "./requested-body.ts";
 import {
@@ -134,6 +135,9 @@ async function previewOrOpen(
 
   const asksToOpen = readStep(request) === "open";
   if (!asksToOpen || readConsent(request.form) === "missing") {
+    const scoreErrors = await validateScores(deps, opening.waiting);
+    if (scoreErrors.length > 0) return refuse(scoreErrors);
+
     const prepared = await prepareSession(deps, opening);
     if (prepared.outcome === "refused") return refuse(prepared.errors);
     return showPreview(deps, context, opening.form, prepared, asksToOpen ? "missing" : "asked");
@@ -223,6 +227,7 @@ function renderForm(
     bodyName: bodyDisplayName(context),
     seasonName: season.name,
     unrepresented,
+    awaitingScore: selectAwaitingScore(waiting.nominations),
     ...(mayRecordMeeting && { meetingPath: newMeetingPath(season, body.cluster) }),
     eligible,
     ineligible,

@@ -1,3 +1,4 @@
+import { AwaitingScoreNotice } from "#functions/nominations/scores/correction/correction-parts.page.tsx";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { NameFolds } from "#functions/platform/components/folded-list.tsx";
@@ -33,6 +34,8 @@ type Props = {
   readonly seasonName: string;
   /** A bloc's units without a voter. */
   readonly unrepresented?: readonly string[];
+  /** The nominations whose corrected score the vote must wait for. */
+  readonly awaitingScore?: readonly ListedNomination[];
   /** Where the leader of a bloc or a cluster records a meeting instead. */
   readonly meetingPath?: string;
   /** The nominations that may be voted on. */
@@ -55,6 +58,8 @@ export function OpenSessionPage(props: Props) {
   const { language } = pageContext;
   const messages = openingMessages[language].form;
   const meeting = meetingMessages[language];
+  if (props.awaitingScore?.length) return <AwaitingScorePage {...props} />;
+
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
@@ -94,6 +99,18 @@ export function OpenSessionPage(props: Props) {
           <a href={meetingPath}>{blocVoteMessages[language].recordInstead}</a>
         </p>
       )}
+    </Layout>
+  );
+}
+
+function AwaitingScorePage({ seasonName, awaitingScore = [], form }: Props) {
+  const { language, postedForm } = usePageContext();
+  const { title } = openingMessages[language].form;
+  return (
+    <Layout title={title}>
+      <PageHead title={title} caption={seasonName} />
+      <AwaitingScoreNotice nominations={awaitingScore} />
+      {postedForm && <UnsavedInput form={form} />}
     </Layout>
   );
 }

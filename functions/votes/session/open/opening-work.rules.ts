@@ -200,6 +200,7 @@ function askNoEarlierThan(work: OpeningTask, askedAt: Instant): OpeningTask {
 function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, now: Instant): WaitReason | undefined {
   // A meeting's record can be confirmed while a ballot runs on other nominees.
   if (nomination.blocMeeting) return undefined;
+  if (nomination.proposedScore) return "score";
   if (vote.session) return "session";
   // A bloc with too few voters can still decide in a meeting.
   if (lacksCluster(nomination) || isProvincial(nomination)) return undefined;

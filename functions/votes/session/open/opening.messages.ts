@@ -58,6 +58,7 @@ export const openingMessages = defineMessages({
         "no-electorate": () => "Đơn vị này chưa có thành viên nào được ghi trong danh bạ",
         "left-out": (names: string) =>
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
+        "score-waits": (names: string) => `Chưa mở được phiên, vì điểm thẩm định đang được sửa: ${names}`,
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
         "no-places-of-kind": (names: string) =>
           `Cụm không còn Cờ thi đua cho loại đối tượng này trong năm; xin bỏ chọn: ${names}`,
@@ -182,6 +183,7 @@ export const openingMessages = defineMessages({
         "no-electorate": () => "The registry lists no members of this body",
         "left-out": (names: string) =>
           `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
+        "score-waits": (names: string) => `The vote cannot open while a score is being corrected: ${names}`,
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
         "no-places-of-kind": (names: string) =>
           `The cluster has no flags left this year for this kind of nominee. Untick: ${names}`,

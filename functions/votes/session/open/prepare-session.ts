@@ -1,3 +1,4 @@
+import { loadAwaitingScore } from "#functions/nominations/scores/correction/load-correction.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -45,6 +46,15 @@ export async function prepareSession(
   const earlyVote = placed.flagPlaces === undefined ? {} : await loadEarlyVoteFields(deps, input, selection);
   const session = buildSession(input, parsed, { ...selection, eligibility, placed, earlyVote }, leader, now);
   return { outcome: "prepared", session, list: eligibility };
+}
+
+/** A bloc waits for every correction of a score, also of a nominee that it would keep back. */
+export async function validateScores(
+  deps: Pick<Deps, "nominations">,
+  { nominations }: WaitingListWithHistory,
+): Promise<SessionFormError[]> {
+  const names = (await loadAwaitingScore(deps, nominations)).map(({ nominee }) => nominee.name);
+  return names.length > 0 ? [{ field: "nominations", problem: "score-waits", names }] : [];
 }
 
 function selectCandidates(

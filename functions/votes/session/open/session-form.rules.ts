@@ -43,6 +43,7 @@ type ListOrScheduleError = {
     | "not-waiting"
     | "no-electorate"
     | "left-out"
+    | "score-waits"
     | "no-places"
     | "no-places-of-kind"
     | "no-places-in-bloc"

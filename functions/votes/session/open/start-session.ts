@@ -13,7 +13,7 @@ import { loadVoterChanges } from "../../seats/changed-voters/load-voter-changes.
 import { voteStageForBody } from "../session-body.rules.ts";
 import { loadWaitingListWithHistory, type WaitingListWithHistory } from "../session-nominations.ts";
 import type { OpenSessionInput } from "./build-session.ts";
-import { listUnselected, prepareSession } from "./prepare-session.ts";
+import { listUnselected, prepareSession, validateScores } from "./prepare-session.ts";
 import type { SessionForm, SessionFormError } from "./session-form.rules.ts";
 
 /**
@@ -72,6 +72,10 @@ function matchesForm({ title, candidates }: Session, form: SessionForm): boolean
 
 async function openNewSession(deps: OpeningDeps, input: OpenSessionInput): Promise<OpenSessionResult> {
   const { form, waiting, openedBy } = input;
+  // A correction after this read raises `waiting.openings`, which fails the session's write.
+  const scoreErrors = await validateScores(deps, waiting);
+  if (scoreErrors.length > 0) return { outcome: "refused", errors: scoreErrors };
+
   const selected = await reloadSelected(deps, input);
   const unselected = listUnselected(form, waiting, deps.clock.now());
   const reloaded = { ...selected, nominations: [...selected.nominations, ...unselected] };

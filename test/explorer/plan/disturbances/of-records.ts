@@ -4,7 +4,7 @@ import { inventAddress, inventName } from "../../forms/answers.ts";
 import { isChosen } from "../../invariants/chosen.ts";
 import type { Move } from "../../moves/step.ts";
 import { findPerson } from "../../world/directory.ts";
-import { administrator, desk, send, task, visit } from "../scenes.ts";
+import { administrator, correctScore, desk, send, task, visit } from "../scenes.ts";
 import type { Waiting } from "../waiting.ts";
 import { type Aim, approval, type Disturbances } from "./target.ts";
 
@@ -117,6 +117,11 @@ export const ofRecords: Disturbances = {
   "freeze or lift": [
     2,
     ({ nomination }) => nomination?.state === "in-stage" && [send(desk, `/desk/nominations/${nomination.id}/freeze`)],
+  ],
+  "correct a score": [
+    12,
+    ({ nomination, isProvincial, reviewer }) =>
+      isProvincial && nomination?.appraisedScore !== undefined && [correctScore(reviewer, nomination.id)],
   ],
   "refuse late": [
     4,

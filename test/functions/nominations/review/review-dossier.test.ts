@@ -316,7 +316,13 @@ describe("an appraisal", () => {
     expect((await deps.nomination(number)).appraisedScore).toBe(87);
   });
 
-  it.each(["101", "-1", "8.5", "9e1", "tám"])("refuses the score “%s”", async (score) => {
+  it.each(["96,5", "96.5 điểm"])("takes the half point of “%s”", async (score) => {
+    await openReview({ answer: "approve", score });
+    expect((await deps.nomination(number)).appraisedScore).toBe(96.5);
+    expect(textOf((await openReview()).body)).toContain("96,5/100");
+  });
+
+  it.each(["101", "-1", "8.5", "96,3", "9e1", "tám"])("refuses the score “%s”", async (score) => {
     const reply = await openReview({ answer: "approve", score });
     expect(reply.status).toBe(422);
     expect(textOf(reply.body)).toContain("từ 0 đến 100");

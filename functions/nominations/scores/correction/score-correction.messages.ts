@@ -1,0 +1,71 @@
+import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+
+export const scoreCorrectionMessages = defineMessages({
+  vi: {
+    title: "Sửa điểm thẩm định",
+    lead: "Sửa được cho đến khi khối mở phiên bỏ phiếu hoặc gửi kết quả cuộc họp. Nếu có người thứ hai, điểm chỉ đổi khi người đó xác nhận, và khối phải chờ đến lúc ấy; nếu không, điểm đổi ngay.",
+    current: "Điểm đang ghi",
+    proposed: "Điểm đề nghị sửa thành",
+    by: "Người đề nghị",
+    score: "Điểm đúng",
+    scoreHint: "Từ 0 đến 100, có thể lẻ nửa điểm, ví dụ: 96,5.",
+    reason: "Lý do sửa",
+    reasonHint: "Lý do được ghi vào lịch sử hồ sơ; đơn vị cũng đọc được.",
+    send: "Sửa điểm",
+    waits: "Khối chưa mở phiên bỏ phiếu hay ghi kết quả cuộc họp được, cho đến khi đề nghị này được xác nhận hoặc rút.",
+    asked: (names: string) => `Chờ xác nhận của: ${names}.`,
+    alone: "Hiện không còn người thứ hai nào, nên ông/bà tự xác nhận được.",
+    confirmHint: "Xin đối chiếu với bản thẩm định, rồi gõ lại điểm đúng.",
+    confirm: "Xác nhận điểm mới",
+    withdraw: "Rút đề nghị, giữ điểm cũ",
+    open: "Xem đề nghị sửa điểm",
+    outdated: "Hồ sơ vừa thay đổi, nên chưa ghi gì. Xin xem lại dưới đây.",
+    blocWaits: (names: string) => `Điểm thẩm định đang được sửa: ${names}`,
+    blocWaitsNext:
+      "Khối mở phiên bỏ phiếu hoặc ghi kết quả cuộc họp được ngay khi Liên minh tỉnh xác nhận hoặc rút đề nghị sửa điểm.",
+    errors: {
+      unchanged: "Điểm này trùng với điểm đang ghi",
+      differs: "Điểm này khác điểm được đề nghị. Nếu đề nghị sai, xin rút đề nghị rồi sửa lại",
+    },
+    locks: {
+      "not-waiting": "Chỉ sửa được điểm của hồ sơ đã thẩm định và đang chờ khối thi đua bình xét.",
+      scale: "Điểm này là tổng các tiêu chí theo thang điểm của khối, nên không sửa được ở đây.",
+      vote: "Khối đã mở phiên bỏ phiếu về hồ sơ này, nên không sửa được điểm nữa.",
+      meeting: "Khối đã gửi kết quả cuộc họp về hồ sơ này, nên không sửa được điểm nữa.",
+    },
+  },
+  en: {
+    title: "Correct the appraised score",
+    lead: "It can be corrected until the bloc opens its vote or sends a meeting’s result. If there is a second person, the score changes when they confirm it, and the bloc waits until then. Otherwise it changes at once.",
+    current: "Recorded score",
+    proposed: "Proposed score",
+    by: "Proposed by",
+    score: "Correct score",
+    scoreHint: "From 0 to 100, in whole or half points, for example 96.5.",
+    reason: "Reason",
+    reasonHint: "It enters the dossier’s history, which the unit can read too.",
+    send: "Correct the score",
+    waits: "The bloc can neither open its vote nor record a meeting until this correction is confirmed or withdrawn.",
+    asked: (names) => `Waiting for confirmation by: ${names}.`,
+    alone: "No second person is left, so you can confirm it yourself.",
+    confirmHint: "Compare it with the appraisal, and type the correct score again.",
+    confirm: "Confirm the new score",
+    withdraw: "Withdraw it, and keep the old score",
+    open: "See the proposed score",
+    outdated: "The dossier has just changed, so nothing was saved. Check it again below.",
+    blocWaits: (names) => `An appraised score is being corrected: ${names}`,
+    blocWaitsNext:
+      "The bloc can open its vote or record a meeting as soon as the province’s alliance confirms or withdraws the correction.",
+    errors: {
+      unchanged: "This is the score that is already recorded",
+      differs:
+        "This differs from the proposed score. If the proposal is wrong, withdraw it and correct the score again",
+    },
+    locks: {
+      "not-waiting": "A score can be corrected only while an appraised dossier waits for its bloc.",
+      scale: "This score is the total of the criteria on the bloc’s scale, so it cannot be corrected here.",
+      vote: "The bloc has opened a vote on this dossier, so its score can no longer be corrected.",
+      meeting: "The bloc has sent a meeting’s result on this dossier, so its score can no longer be corrected.",
+    },
+  },
+});

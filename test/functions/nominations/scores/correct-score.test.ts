@@ -1,0 +1,264 @@
+// @module-tag premerge
+
+import { afterEach, describe, expect, it } from "vitest";
+import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
+import { correctScore } from "#functions/nominations/scores/correction/correct-score.handler.ts";
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { buildExportedHistory } from "#functions/reports/export/history.rules.ts";
+import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.handler.ts";
+import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.handler.ts";
+import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { loadWaits } from "#functions/work/stalls/load-waits.ts";
+import { anAcceptedFile } from "#test/support/a-nomination.ts";
+import { anId } from "#test/support/a-session.ts";
+import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+
+let deps: BlocFixture;
+afterEach(() => deps.close());
+
+const id = anId("n", 1);
+const reason = "Gõ nhầm hai chữ số";
+
+/** Unit 1 has 59 points and unit 2 has 90. `lan` and `hai` review in their province. */
+async function start() {
+  const seats = [["reviewer", "lm-kon-tum", "hai"]] as const;
+  deps = await blocFixture({ blocs: [aBloc(1, range(1, 6))], season: { flagsPerCluster: 1 }, seats });
+  await deps.nominate(1, 59);
+  await deps.nominate(2, 90);
+}
+
+/** The same stores, in a registry that these people have left. */
+function without(hasLeft: (personId: string) => boolean): BlocFixture {
+  const listSeatHolders: typeof deps.registry.listSeatHolders = async (...query) =>
+    (await deps.registry.listSeatHolders(...query)).filter(({ person }) => !hasLeft(person.id));
+  return { ...deps, registry: { ...deps.registry, listSeatHolders } };
+}
+const withOnlyLan = () => without((personId) => personId !== "lan");
+
+async function post(who: string, fields: Record<string, string>, stores = deps) {
+  const form = { seen: String((await deps.findNomination(1)).eventCount), ...fields };
+  return parsePage(await correctScore(stores, deps.request(who, `/nominations/${id}/correct-score`, form, { id })));
+}
+const correct = (stores = deps, score = "96,5") => post("lan", { act: "correct", score, reason }, stores);
+const confirm = (who: string, score = "96,5", stores = deps) => post(who, { act: "confirm", score }, stores);
+
+async function readScores() {
+  const { appraisedScore, proposedScore } = await deps.findNomination(1);
+  return [appraisedScore, proposedScore?.score];
+}
+const listTaskKinds = async (who: string) => (await loadTasks(deps, deps.viewer(who))).rows.map(({ kind }) => kind);
+
+async function draftMeeting() {
+  const fields = { date: "08/10/2022", present: "5", [`rank-${id}`]: "1", [`rank-${anId("n", 2)}`]: "none" };
+  const path = `/meetings/new?season=${blocSeason.id}&cluster=lm-kon-tum-khoi-1`;
+  const page = parsePage(await recordMeeting(deps, deps.request("can-bo-1", path, fields)));
+  const meetingId = page.location?.split("/").at(-1) ?? "";
+  if (meetingId !== "") {
+    const destination = await loadUploadDestination(deps, { nominationId: meetingId, slot: "minutes" });
+    await destination?.addFile(anAcceptedFile(meetingId, "minutes"));
+  }
+  return { page, meetingId };
+}
+
+async function answerRecord(meetingId: string, act: string, stores = deps) {
+  const files = { createUploadForm: () => Promise.resolve({ url: "/store", fields: {}, maxBytes: 1 }) } as never;
+  const fields = { act, reason, seen: String((await deps.sessions.findMeeting(meetingId))?.version) };
+  const request = deps.request("can-bo-1", `/meetings/${meetingId}`, fields, { id: meetingId });
+  return parsePage(await answerMeeting({ ...stores, files }, request));
+}
+
+/** Lets `rival` finish just before the first call of `write`. */
+function after<Args extends unknown[], Result>(rival: () => Promise<unknown>, write: (...args: Args) => Result) {
+  let isFirst = true;
+  return async (...args: Args) => {
+    if (isFirst) {
+      isFirst = false;
+      await rival();
+    }
+    return await write(...args);
+  };
+}
+
+describe("a correction", () => {
+  it("takes effect when a second person types the same score, and then decides a tie", async () => {
+    await start();
+    await correct();
+    expect(await readScores()).toEqual([59, 96.5]);
+    expect((await confirm("lan")).status).toBe(403);
+    expect((await confirm("hai", "95")).status).toBe(422);
+    expect(await readScores()).toEqual([59, 96.5]);
+
+    await confirm("hai");
+    expect(await readScores()).toEqual([96.5, undefined]);
+    await deps.openVote("can-bo-1", [1, 2]);
+    for (const unit of range(1, 6)) await deps.cast(unit, [1, 2], () => true);
+    await deps.count();
+    const results = (await deps.sessions.find(deps.sessionId))?.results[0]?.candidates;
+    expect(results?.find(({ rank }) => rank === 1)?.nominationId).toBe(id);
+  });
+
+  it("takes effect at once where there is no second person", async () => {
+    await start();
+    await correct(withOnlyLan());
+    expect(await readScores()).toEqual([96.5, undefined]);
+  });
+
+  it("can be finished by its author once every second person has left", async () => {
+    await start();
+    await correct();
+    await confirm("lan", "96,5", withOnlyLan());
+    expect(await readScores()).toEqual([96.5, undefined]);
+  });
+
+  it("passes to the desk when the other reviewer has left", async () => {
+    await start();
+    await correct();
+    const stores = without((personId) => personId === "hai");
+    expect((await confirm("lan", "96,5", stores)).status).toBe(403);
+    await confirm("desk", "96,5", stores);
+    expect(await readScores()).toEqual([96.5, undefined]);
+  });
+
+  it("is the second person's task and turn until it is answered", async () => {
+    await start();
+    await correct();
+    expect(await listTaskKinds("hai")).toContain("score");
+    expect(await listTaskKinds("lan")).toContain("ownScore");
+    expect(await listTaskKinds("lan")).not.toContain("score");
+    const [wait] = await loadWaits(deps, [await deps.findNomination(1)]);
+    expect([wait?.turn?.waitsFor, wait?.people.map((person) => person.id)]).toEqual(["score", ["hai"]]);
+
+    await confirm("hai");
+    expect(await listTaskKinds("hai")).not.toContain("score");
+  });
+
+  it("enters the exported history once, however often its forms arrive", async () => {
+    await start();
+    const seen = String((await deps.findNomination(1)).eventCount);
+    const repeat = () => post("lan", { act: "correct", score: "96,5", reason, seen });
+    const replies = [await repeat(), await repeat(), await confirm("hai"), await confirm("hai"), await repeat()];
+    expect(replies.map(({ status }) => status)).toEqual([303, 303, 303, 303, 303]);
+
+    const events = await deps.nominations.listEvents(id);
+    const submitted = { ...events[0]!, kind: "submitted", number: 0, facts: {} } as const;
+    const history = buildExportedHistory([submitted, ...events], { people: [], organisations: [] }).slice(1);
+    expect(history.map(({ title, lines }) => [title, ...lines].join("; "))).toEqual([
+      `Đề nghị sửa điểm thẩm định; Từ 59 thành 96,5 điểm; Lý do: ${reason}`,
+      `Sửa điểm thẩm định; Từ 59 thành 96,5 điểm; Lý do: ${reason}`,
+    ]);
+  });
+
+  it("is not revived by its old form after it was withdrawn", async () => {
+    await start();
+    const fields = { act: "correct", score: "96,5", reason, seen: String((await deps.findNomination(1)).eventCount) };
+    await post("lan", fields);
+    await post("hai", { act: "withdraw" });
+    expect((await post("lan", fields)).status).toBe(409);
+    expect((await confirm("hai")).status).toBe(409);
+    expect(await readScores()).toEqual([59, undefined]);
+  });
+
+  it("ends with its dossier's withdrawal", async () => {
+    await start();
+    await correct();
+    await withdrawDossier(deps, id, deps.viewer("can-bo-1").seats[0]!);
+    expect((await confirm("hai")).status).toBe(409);
+    expect(await readScores()).toEqual([59, undefined]);
+    expect((await deps.openVote("can-bo-1", [2])).status).toBe(303);
+  });
+
+  it.each(["8,5", "96,25", "100,5", "59", ""])("refuses the score “%s”", async (score) => {
+    await start();
+    expect((await correct(deps, score)).status).toBe(422);
+    expect(await readScores()).toEqual([59, undefined]);
+  });
+
+  it("is not open to the unit or to another province", async () => {
+    await start();
+    const fields = { act: "correct", score: "95", reason };
+    await expect(post("can-bo-1", fields)).rejects.toThrow(Forbidden);
+    await expect(post("binh", fields)).rejects.toThrow(NotFound);
+  });
+});
+
+describe("a waiting correction", () => {
+  it.each([[[1, 2]], [[2]]])("keeps a vote on the units %j from opening, until it is withdrawn", async (units) => {
+    await start();
+    await correct();
+    expect((await deps.openVote("can-bo-1", units)).text).toContain("Điểm thẩm định đang được sửa: HTX mẫu 01");
+    expect(await deps.sessions.find(deps.sessionId)).toBeUndefined();
+
+    await post("lan", { act: "withdraw" });
+    expect((await deps.openVote("can-bo-1", units)).status).toBe(303);
+  });
+
+  it("keeps a meeting from being entered or sent", async () => {
+    await start();
+    const { meetingId } = await draftMeeting();
+    await correct();
+    expect((await draftMeeting()).page.status).toBe(409);
+    expect((await answerRecord(meetingId, "send")).text).toContain("đang được sửa");
+    expect((await deps.sessions.findMeeting(meetingId))?.state).toBe("draft");
+  });
+
+  it("stops a vote that it overtakes, also one that keeps its dossier back", async () => {
+    await start();
+    Object.assign(deps, { sessions: { ...deps.sessions, create: after(correct, deps.sessions.create) } });
+    await deps.openVote("can-bo-1", [2]);
+    expect(await readScores()).toEqual([59, 96.5]);
+    expect(await deps.sessions.find(deps.sessionId)).toBeUndefined();
+  });
+
+  it("stops a meeting's record that it overtakes", async () => {
+    await start();
+    const { meetingId } = await draftMeeting();
+    const sessions = { ...deps.sessions, saveMeeting: after(correct, deps.sessions.saveMeeting) };
+    await answerRecord(meetingId, "send", { ...deps, sessions });
+    expect((await deps.sessions.findMeeting(meetingId))?.state).toBe("draft");
+  });
+});
+
+describe("a score", () => {
+  async function expectLocked(stores = deps) {
+    expect((await correct(stores)).text).toContain("không sửa được điểm nữa");
+    expect(await readScores()).toEqual([59, undefined]);
+  }
+
+  it("is locked by a vote, also after that decided nothing", async () => {
+    await start();
+    await deps.openVote("can-bo-1", [1, 2]);
+    await expectLocked();
+    await deps.count();
+    await deps.announce();
+    await expectLocked();
+  });
+
+  it("is locked by a vote that overtakes its correction", async () => {
+    await start();
+    const save = after(() => deps.openVote("can-bo-1", [1, 2]), deps.nominations.save);
+    await expectLocked({ ...withOnlyLan(), nominations: { ...deps.nominations, save } });
+  });
+
+  it("is locked by a meeting's record, also after that was taken back", async () => {
+    await start();
+    const { meetingId } = await draftMeeting();
+    await answerRecord(meetingId, "send");
+    await expectLocked();
+    await answerRecord(meetingId, "return");
+    expect((await deps.sessions.findMeeting(meetingId))?.state).toBe("draft");
+    await expectLocked();
+  });
+
+  it.each([
+    [undefined, 303],
+    [1, 409],
+  ])("after a vote that was cancelled with %s ballots, answers a correction with %i", async (cast, status) => {
+    await start();
+    await deps.openVote("can-bo-1", [1, 2]);
+    const cancelled = { at: deps.clock.now(), by: "lan", name: "Y Lan", reason, ...(cast && { cast }) };
+    await deps.sessions.save({ ...(await deps.sessions.find(deps.sessionId))!, state: "cancelled", cancelled });
+    expect((await correct()).status).toBe(status);
+  });
+});
