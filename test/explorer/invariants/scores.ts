@@ -31,7 +31,9 @@ export function watchScores(world: World) {
 /** No vote or meeting takes a dossier whose score is being corrected, and none sees a score change afterwards. */
 function checkCorrection(world: World, { kind, before, after }: Change) {
   const { records } = world;
-  const fail = (key: string, id: string) => world.fail("a score stands once it decides", key, `${id}: ${key}`);
+  const fail = (key: string, id: string) => {
+    world.fail("a score stands once it decides", key, `${id}: ${key}`);
+  };
   const listed = [
     ...(kind === "session" && !before ? after.candidates : []),
     ...(kind === "meeting" && after.state === "waiting" && before?.state === "draft" ? after.entries : []),

@@ -3,6 +3,7 @@ import { byId } from "../chooser.ts";
 import { summarise } from "../forms/page.ts";
 import { checkLists } from "../invariants/counts.ts";
 import { checkHome, checkTaskPage } from "../invariants/offers.ts";
+import { correctedScore } from "../plan/scenes.ts";
 import { desk } from "../plan/scenes.ts";
 import { describePerson, findByAddress, findPerson, seatHolders } from "../world/directory.ts";
 import { buildAdministratorFile } from "../world/registry.ts";
@@ -56,6 +57,8 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return replacePaper(play);
     case "correct-answer":
       return correctAnswer(play);
+    case "correct-score":
+      return correctScore(play, move);
     case "freeze-awardee":
       return freezeAwardee(play);
     case "roll-call":
@@ -145,4 +148,15 @@ async function callRoll({ world, chooser }: Play) {
     const isCommon = home.tasks.length > 0 && home.tasks.every(({ kind }) => standingKinds.has(kind));
     if (!isCommon || chooser.chance(person.id, 0.3)) await checkHome(world, browser, home);
   }
+}
+
+async function correctScore(play: Play, { who, unit }: Extract<Move, { move: "correct-score" }>) {
+  const dossier = play.world.records
+    .all("nomination")
+    .find(({ ownerId, award, state }) => ownerId === unit && award === "FLAG_PROVINCE" && state === "in-stage");
+  if (!dossier) return;
+
+  const path = `/nominations/${dossier.id}`;
+  const intent = { goal: "/nominations/{id}/correct-score", toward: [`${path}/correct-score`], fields: correctedScore };
+  await visit(play, { move: "visit", who, path, isDutiful: true, sending: "once", ...intent });
 }

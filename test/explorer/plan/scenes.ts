@@ -73,7 +73,11 @@ const hasNomination = ({ records }: World, unitId: string, seasonId: string, awa
 export const correctedScore = { score: ["96,5"] };
 
 export const correctScore = (who: string, id: string): Move =>
-  send(who, `/nominations/${id}/correct-score`, correctedScore);
+  visit(who, `/nominations/${id}/correct-score`, {
+    goal: "/nominations/{id}/correct-score",
+    fields: correctedScore,
+    sending: "once",
+  });
 
 /** A score is corrected, and the bloc's leader tries to vote before anybody has confirmed it. */
 const scoreScene: Scene = (world, chooser) => {
@@ -371,6 +375,7 @@ const scenes: Record<string, Scene> = {
   newcomer: newcomerScene,
   campaign: campaignScene,
   tie: tieScene,
+  score: scoreScene,
   secondMeeting: blocScene("meeting"),
   // One nominee, so that the ballot that follows has places left.
   conference: (world, chooser) => [
