@@ -10,6 +10,7 @@ import { loadReturnsElsewhere } from "#functions/nominations/documents/reuse/loa
 import { buildChecklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
+import { loadNomineeUnit } from "#functions/nominations/dossier/load-nominee-unit.ts";
 import { extractAnsweredObjections } from "#functions/nominations/dossier/objections.rules.ts";
 import { offersAward, unitObstacles } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
@@ -88,7 +89,7 @@ export async function loadStatusOf(
 
   const now = deps.clock.now();
   const records = await loadRecords(deps, nomination);
-  const { season, owner, files, events, versions, amended } = records;
+  const { season, owner, nomineeUnit, files, events, versions, amended } = records;
   const [eventNames, { scale, pledge, unpledged, comparers }, returnsElsewhere] = await Promise.all([
     loadEventNames(deps.registry)(events, []),
     loadRequirements(deps, nomination, records),
@@ -106,6 +107,7 @@ export async function loadStatusOf(
     hasMissedSeason,
     press,
     owner,
+    nomineeUnit,
     ownerEnded: isEditable(nomination) ? unitObstacles(owner, toLocalDate(now))[0] : undefined,
     pledge,
     unpledged,
@@ -144,7 +146,8 @@ async function loadRecords(deps: StatusDeps, nomination: Nomination) {
 
   if (!season || !owner)
     throw new NotFound(`Season ${seasonId} or organisation ${ownerId} of nomination ${id} was not found`);
-  return { season, owner, files, events, versions, amended };
+  const nomineeUnit = await loadNomineeUnit(deps, nomination, owner);
+  return { season, owner, nomineeUnit, files, events, versions, amended };
 }
 
 /** Loads what a submission depends on: the scoring scale, the unit's pledge, and who may compare a paper copy. */

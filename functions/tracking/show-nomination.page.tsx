@@ -195,10 +195,10 @@ function StaffAwardPage(view: Props & { readonly decision: Decision }) {
   );
 }
 
-function summariseAward({ nomination, owner, amended }: NominationView, decision: Decision, language: Language) {
+function summariseAward({ nomination, nomineeUnit, amended }: NominationView, decision: Decision, language: Language) {
   const messages = registerMessages[language];
   const { state, award } = awardStanding(nomination);
-  const { line } = currentAwardeeLines(decision, [owner]).find((one) => one.nominationId === nomination.id) ?? {};
+  const { line } = currentAwardeeLines(decision, [nomineeUnit]).find((one) => one.nominationId === nomination.id) ?? {};
   const standingCaption = amended.length > 0 ? messages.amended : messages.states.held;
   const title = pastAwardTitle({ award, year: decision.year }, language);
 
@@ -235,9 +235,9 @@ function FrozenNotice(view: NominationView) {
   );
 }
 
-function formatHeading({ nomination, owner }: NominationView, language: Language): string {
+function formatHeading({ nomination, nomineeUnit }: NominationView, language: Language): string {
   const { nominee, correctedName, state } = nomination;
-  return correctedName === undefined || state === "closed" || isFormerUnitName(nominee, owner)
+  return correctedName === undefined || state === "closed" || isFormerUnitName(nominee, nomineeUnit)
     ? printedNominee(nomination).name
     : `${nominee.name} (${spellingMessages[language].typo.inDraft(correctedName)})`;
 }

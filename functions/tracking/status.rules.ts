@@ -29,6 +29,7 @@ export type NominationStatus = {
   readonly hasMissedSeason: boolean;
   readonly press: SubmitAttemptNotice | undefined;
   readonly owner: Organisation;
+  readonly nomineeUnit: Organisation;
   /** The owner's pledge for the year. */
   readonly pledge: Pledge | undefined;
   /** Set if it can no longer be submitted, because its unit has merged or was dissolved. */

@@ -26,6 +26,8 @@ export type SubmissionDocumentInput = {
   readonly nomination: Nomination;
   readonly season: Pick<Season, "kind" | "name" | "year">;
   readonly owner: Pick<Organisation, "id" | "joining"> & WordedUnit;
+  /** The unit that is printed with the nominee. Defaults to the owner. */
+  readonly nomineeUnit?: WordedUnit;
   /** Name of the appraising alliance. */
   readonly alliance: string;
   /** Set if the owner is a provincial alliance: the code of its own papers. */
@@ -122,10 +124,12 @@ export function formatNomineeLine(facts: NomineeInput): string {
   return [name, about].filter(Boolean).join(", ");
 }
 
-type NomineeInput = Pick<SubmissionDocumentInput, "alliance" | "nomination" | "owner">;
+type NomineeInput = Pick<SubmissionDocumentInput, "alliance" | "nomination" | "nomineeUnit" | "owner">;
 
-export const wordNomineeLine = ({ nomination: { allianceId, nominee, province }, owner, alliance }: NomineeInput) =>
-  wordProvincialLine(nominee, owner, { id: allianceId, name: alliance, province });
+export function wordNomineeLine({ nomination, owner, nomineeUnit = owner, alliance }: NomineeInput) {
+  const { allianceId, nominee, province } = nomination;
+  return wordProvincialLine(nominee, nomineeUnit, { id: allianceId, name: alliance, province });
+}
 
 /** Splits a text into paragraphs for a letter, or returns the Vietnamese for "none" if it is empty. */
 export function toLetterParagraphs(prose: string): string[] {

@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { AcceptedFile, DossierVersion } from "#schemas/files/dossier.ts";
 import { loadDossierConcerns } from "../concerns/load-concerns.ts";
 import { filesOfVersion } from "../documents/file-order.rules.ts";
+import { loadNomineeUnit } from "../dossier/load-nominee-unit.ts";
 import { extractAnsweredObjections } from "../dossier/objections.rules.ts";
 import { loadResubmission } from "../dossier/view/load-resubmission.ts";
 import { listStageResults } from "../dossier/view/stage-results.rules.ts";
@@ -27,7 +28,7 @@ export async function loadReviewContent(
     loadRegistryFacts(deps, { link, nomination, stage }),
   ]);
   if (!dossier) return undefined;
-  const { season, person, body, owner, pledge, history } = shown;
+  const { season, person, body, owner, nomineeUnit, pledge, history } = shown;
   const [concerns, resubmission] = await Promise.all([
     loadDossierConcerns(deps, nomination),
     loadResubmission(deps, dossier, events),
@@ -39,6 +40,7 @@ export async function loadReviewContent(
     seasonName: season?.name ?? nomination.seasonId,
     reviewer: { name: person?.name ?? "", body: body?.name ?? "" },
     ownerName: owner?.name ?? "",
+    nomineeUnitName: nomineeUnit?.name ?? "",
     pledge,
     dossier,
     files,
@@ -64,7 +66,8 @@ async function loadRegistryFacts({ registry }: Pick<Deps, "registry">, { link, n
     registry.findOrganisation(stage.holder.organisationId),
     loadPastAwards({ registry }, nomination.nominee),
   ]);
-  return { season, owner, pledge, person, body, history };
+  const nomineeUnit = owner && (await loadNomineeUnit({ registry }, nomination, owner));
+  return { season, owner, nomineeUnit, pledge, person, body, history };
 }
 
 /** A dossier version with its files; both are empty when its hash differs from the link's. */

@@ -20,6 +20,7 @@ export type ReviewContent = {
   /** The reviewer's name, and the organisation for which they review. */
   readonly reviewer: { readonly name: string; readonly body: string };
   readonly ownerName: string;
+  readonly nomineeUnitName: string;
   /** The nominating organisation's pledge for the year. */
   readonly pledge: Pledge | undefined;
   readonly dossier: DossierVersion;

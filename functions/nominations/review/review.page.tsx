@@ -149,12 +149,12 @@ function Summary({ content }: SectionProps) {
 }
 
 /** A unit that nominates itself is named only once. */
-function PostAndUnit({ content: { nomination, ownerName } }: SectionProps) {
+function PostAndUnit({ content: { nomination, nomineeUnitName } }: SectionProps) {
   const { name, position } = nomination.nominee;
-  if (name === ownerName) return null;
+  if (name === nomineeUnitName) return null;
   return (
     <>
-      <span lang="vi">{position ? `${position} · ${ownerName}` : ownerName}</span>
+      <span lang="vi">{position ? `${position} · ${nomineeUnitName}` : nomineeUnitName}</span>
       <br />
     </>
   );

@@ -19,6 +19,7 @@ import { refuseEdit } from "../dossier/change-draft.ts";
 import { buildChecklist } from "../dossier/checklist.rules.ts";
 import { isEditable } from "../dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
+import { loadNomineeUnit } from "../dossier/load-nominee-unit.ts";
 import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
 import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
@@ -93,6 +94,7 @@ async function showSummary(
 ): Promise<Reply> {
   const nomination = await withHeadMailbox(deps, stored);
   const { season, owner, files, events, readiness, doubts } = await loadDossier(deps, nomination, failure);
+  const nomineeUnit = await loadNomineeUnit(deps, nomination, owner);
   const { holder, due } = await findNextHolder(deps, nomination, season, owner);
   const [holderOrganisation, scale, submitted, uploadStatus, printedLines, returnsElsewhere] = await Promise.all([
     deps.registry.findOrganisation(holder.organisationId),
@@ -101,7 +103,7 @@ async function showSummary(
       ? deps.nominations.findDossier(nomination.id, nomination.dossierVersion)
       : undefined,
     loadUploadStatus(deps, request, { ownerId: nomination.id, files, isOpen: true }),
-    loadPrintedLines(deps, { award: nomination.award, owner }, [nomination]),
+    loadPrintedLines(deps, { award: nomination.award, owner: nomineeUnit }, [nomination]),
     loadReturnsElsewhere(deps, nomination),
   ]);
 

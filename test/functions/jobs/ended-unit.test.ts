@@ -9,9 +9,13 @@ import { sendReminders } from "#functions/desk/actions/remind.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import { loadDocumentInput } from "#functions/nominations/achievement-report/head-confirmation/load-document-input.ts";
 import { printReturnNotice } from "#functions/nominations/letters/print-return-notice.handler.ts";
+import { formatNomineeLine } from "#functions/nominations/letters/submission-letter.rules.ts";
 import { recordAnswerAndResume } from "#functions/nominations/lifecycle/answer-stage.ts";
+import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
@@ -22,7 +26,7 @@ import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aPerson, aTerm } from "#test/support/a-person.ts";
-import { aSignedInRequest } from "#test/support/a-request.ts";
+import { aReviewRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -188,6 +192,36 @@ describe("a dossier that its unit submitted on its last day", () => {
       await startDecision(deps, { id: anId("d", 1), seasonId, award, awardees });
 
       expect(await loadOwnAwardeeIds(deps, await seatChangeDriver(deps).viewer("moi"), anId("d", 1))).toEqual([id]);
+    });
+  });
+
+  describe("for a person, in its successor's hands", () => {
+    const nominee = {
+      kind: "individual",
+      name: "Siu Thị Mai",
+      position: "Kế toán",
+      organisationId: "htx-po-ko",
+    } as const;
+
+    beforeEach(async () => {
+      await deps.nominate(1, { nominee, ownerId: "htx-moi" });
+    });
+
+    it("previews the unit that the decision will print", async () => {
+      await returnDossier();
+      const request = aSignedInRequest(await seatChangeDriver(deps).viewer("moi"), { params: { id } });
+
+      expect(parsePage(await submitNomination(deps, request)).text).toContain("Kế toán, HTX Pô Kô");
+    });
+
+    it("names that unit in the generated papers", async () => {
+      expect(formatNomineeLine(await loadDocumentInput(deps, await deps.nomination(1)))).toContain("HTX Pô Kô");
+    });
+
+    it("names that unit to the reviewer", async () => {
+      const reply = await reviewDossier(deps, aReviewRequest(deps.tokens("lan").at(-1)!));
+
+      expect(parsePage(reply).text).toContain("Kế toán · HTX Pô Kô");
     });
   });
 

@@ -5,6 +5,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { asOf } from "#schemas/rules/registry/former-facts.rules.ts";
 import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { loadNomineeUnit } from "../../dossier/load-nominee-unit.ts";
 import type { SubmissionDocumentInput } from "../../letters/submission-letter.rules.ts";
 
 /**
@@ -31,6 +32,7 @@ export async function loadDocumentInput(
     nomination,
     season,
     owner: asOf(owner, at),
+    nomineeUnit: asOf(await loadNomineeUnit({ registry }, nomination, owner), at),
     alliance: asOf(alliance, at).name,
     ...(papers && { issuerCode: findLatestIssuerCode(papers, owner.id, at) }),
     day: toLocalDate(at ?? clock.now()),

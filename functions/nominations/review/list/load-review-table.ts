@@ -91,7 +91,7 @@ export async function loadReviewTable(
   const held = selectInReview(items, scope.seats);
   const [stages, units, documents, concernsById] = await Promise.all([
     deps.nominations.findCurrentStages(held),
-    deps.registry.findOrganisations([...new Set(held.map(({ ownerId }) => ownerId))]),
+    deps.registry.findOrganisations([...new Set(held.map(({ nominee }) => nominee.organisationId))]),
     loadSharedDocuments(deps, held),
     loadConcerns(deps, held),
   ]);

@@ -136,8 +136,8 @@ function SeparateReviews({ content }: Props) {
   const items = sortGravestFirst(content.reviews).flatMap(
     ({ nomination, separateReason, concerns }): TaskListItem[] => {
       if (!separateReason) return [];
-      const { nominee, award, ownerId } = nomination;
-      const unit = nominee.kind === "individual" && content.unitNames.get(ownerId);
+      const { nominee, award } = nomination;
+      const unit = nominee.kind === "individual" && content.unitNames.get(nominee.organisationId);
       const about = [shortAwardName(award)[language], unit].filter(Boolean).join(" · ");
       return [
         {

@@ -56,7 +56,7 @@ function GroupHead({ content, nominations }: Props) {
         {shortAwardName(first.award)[language]} ·{" "}
         {listId === undefined
           ? messages.singles(nominations.length)
-          : `${content.unitNames.get(first.ownerId) ?? ""} · ${messages.people(nominations.length)}`}
+          : `${content.unitNames.get(first.nominee.organisationId) ?? ""} · ${messages.people(nominations.length)}`}
         {content.total > content.reviews.length && ` ${messages.onThisPage}`}
         {listId !== undefined && <ListDocuments content={content} listId={listId} />}
       </th>
@@ -89,11 +89,11 @@ function ListDocuments({ content, listId }: Pick<Props, "content"> & { readonly 
 function Row({ content, nomination, heldIds }: Props & { readonly nomination: Nomination }) {
   const pageContext = usePageContext();
   const messages = reviewListMessages[pageContext.language];
-  const { id, nominee, merit, achievements, earlierAwards, ownerId } = nomination;
+  const { id, nominee, merit, achievements, earlierAwards } = nomination;
   const path = buildReviewPath(nomination);
   const facts = [
     nominee.position,
-    nominee.kind === "individual" && !submittedListId(nomination) && content.unitNames.get(ownerId),
+    nominee.kind === "individual" && !submittedListId(nomination) && content.unitNames.get(nominee.organisationId),
   ];
   return (
     <tr id={`row-${id}`}>
