@@ -2,6 +2,7 @@ import { registerMessages } from "#functions/campaigns/register/register.message
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
+import { issuerCodeMessages } from "#functions/nominations/province-submission/issuer-code.messages.ts";
 import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import { scoreCorrectionMessages } from "#functions/nominations/scores/correction/score-correction.messages.ts";
@@ -48,6 +49,7 @@ const nameProvinceButtons = (language: Language) => ({
   bloc: blocMessages[language].actions,
   commend: provinceSeasonMessages[language].commend,
   submission: getSubmissionMessages(language),
+  issuerCode: issuerCodeMessages[language].label,
   recordDecision: getSubmissionMessages(language, "decision").issue.act,
   answer: answerMessages[language],
   renumber: renumberingMessages[language].title,
@@ -83,13 +85,15 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
     "Tặng giấy khen": lines`
       Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ.
+      Trước khi trình ký, xem ô ${button.issuerCode}: ghi LM thì số in thành 03/QĐ-LM. Tờ trình, thông báo và báo cáo sau đó theo ký hiệu của văn bản ghi nhận gần nhất.
+      Quyết định không có điều về tiền thưởng; nếu cần, tự thêm vào bản Word.
       Để trống số. Trình ký quyết định, xin văn thư cấp số, tải bản đã ký lên, ghi số và ngày, rồi bấm ${button.recordDecision}.
-      Sau đó tải các giấy khen đã có số và ngày về in.`,
+      Sau đó tải các giấy khen đã có số và ngày về in. Có phôi A4 in sẵn viền thì chọn ${button.submission.issue.borderless}.`,
     "Trình khen thưởng": lines`
       Ở trang ${page.submissions}, ghi người ký, để trống số, bấm ${button.submission.prepare.act}. Chỉ ghi số và ngày ở bước này nếu đã có số trước khi ký.
       Lập hai tờ trình riêng: một gửi Ủy ban nhân dân, một gửi Liên minh HTX Việt Nam.
       Trình ký, xin văn thư cấp số, rồi tải bản đã ký và biên bản họp Hội đồng lên. Ghi số và ngày, bấm ${button.submission.issue.act}.
-      Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản.`,
+      Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản. Thư mục của từng hồ sơ mang số thứ tự như trong tờ trình.`,
     "Ghi nhận trả lời": lines`
       Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên, bấm ${button.answer.act}.
       Người thẩm định khác hoặc người quản trị xác nhận ở trang ${page.earlierAwards}, cả với giấy khen.
@@ -138,6 +142,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
     "Ghi sai khen thưởng đã được tặng": lines`
       Sai tên, hình thức, số hay ngày của văn bản trả lời hoặc quyết định giấy khen, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
       Nhập sai số hay ngày của tờ trình: mở tờ trình, chọn ${button.renumber}. Người thứ hai xác nhận.
+      Sai ký hiệu thì sửa như sai số, và ghi cả ký hiệu: 03/QĐ-LM. Tệp PDF của hệ thống đã được ký số thì giữ ký hiệu đã in.
       Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
   },
 });
@@ -169,13 +174,15 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
     "Grant commendations": lines`
       At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed.
+      Before it is signed, check ${button.issuerCode}: LM prints as 03/QĐ-LM. Later submissions, notices and reports follow the last filed paper’s code.
+      The decision has no article on prize money. If you need one, add it in Word.
       Leave the number empty. Have the decision signed and numbered, upload it, enter its number and date, and press ${button.recordDecision}.
-      Then download and print the commendations, which now bear both.`,
+      Then download and print the commendations, which now bear both. For bought A4 paper with a border, choose ${button.submission.issue.borderless}.`,
     "Propose awards": lines`
       At ${page.submissions}, enter the signer, leave the number empty and press ${button.submission.prepare.act}. Enter a number and date here only if you have them before it is signed.
       Prepare one submission for the People’s Committee, and another for the national Alliance.
       Have it signed and numbered, and upload it with the council’s minutes. Enter its number and date, and press ${button.submission.issue.act}.
-      Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing.`,
+      Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing. Each dossier’s folder has its number in the submission.`,
     "Record the answer": lines`
       When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name and press ${button.answer.act}.
       Another reviewer or the administrator confirms at ${page.earlierAwards}, also for commendations.
@@ -224,6 +231,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
     "A granted award was recorded wrongly": lines`
       For a wrong name or award, a wrong number or date of an answer or a commendation, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
       For a submission’s mistyped number or date, open it and choose ${button.renumber}. A second person confirms.
+      Correct a wrong code like a wrong number, and type both: 03/QĐ-LM. A generated PDF that was signed digitally keeps the code that it prints.
       If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
   },
 });

@@ -54,4 +54,6 @@ export type PrintedCertificates = Omit<CertificatesDocument, "date" | "number" |
   readonly number: DecisionNumber | null;
   readonly date: LocalDate | null;
   readonly verifyUrl?: string;
+  /** For paper that is bought with a border. The text stays where it is. */
+  readonly isBorderless?: true;
 };

@@ -37,7 +37,7 @@ export async function drawCertificates(content: PrintedCertificates): Promise<Ui
   for (const holder of content.holders) {
     const pen = document.addPage(landscape);
     // Anchored at the bottom edge, because the border is drawn in PDF coordinates.
-    pen.drawShared("border", landscape.height, drawCertificateBorder);
+    if (!content.isBorderless) pen.drawShared("border", landscape.height, drawCertificateBorder);
     drawTexts(pen, content, holder, document);
     if (content.mode === "mock") drawSampleNotice(pen, content.words.sample);
   }

@@ -36,7 +36,7 @@ export const commendationMessages = defineMessages({
     optionalFields: "Thành tích chung và căn cứ (không bắt buộc)",
     sharedMerit: "Thành tích chung",
     sharedMeritHint:
-      "In cho những tên không ghi thành tích riêng. Ví dụ: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
+      "In ở Điều 1 của quyết định, và trên giấy khen của những tên không ghi thành tích riêng. Ví dụ: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
     template: "Tải bảng tính mẫu",
     noList: "Xin gõ danh sách hoặc chọn một bảng tính",
     wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
@@ -80,7 +80,7 @@ export const commendationMessages = defineMessages({
     optionalFields: "Shared merit and legal basis (optional)",
     sharedMerit: "Shared merit",
     sharedMeritHint:
-      "Printed for each name without its own. For example: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
+      "Printed in the decision’s first article, and on the certificate of each name without its own. For example: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
     template: "Download the template",
     noList: "Type the list or choose a spreadsheet",
     wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",

@@ -29,7 +29,7 @@ import { SignedNumberFields } from "./signed-number.page.tsx";
 import type { IssueProblem, issueForm } from "./submission-forms.rules.ts";
 import { getIssueMessages, getSubmissionMessages } from "./submission.messages.ts";
 import {
-  CertificatesLink,
+  CertificatesLinks,
   listUrlOf,
   refusalErrors,
   SubmissionLayout,
@@ -126,7 +126,7 @@ export function DrawnSubmissionPage(props: DrawnProps) {
       <p class="hint">
         {messages.wordSigning} {messages.wordLimits}
       </p>
-      <CertificatesLink {...props} />
+      <CertificatesLinks {...props} />
       {isBlank && submission.certificateSheets && <p class="hint">{blank.certificates}</p>}
       <p class="action">
         <a href={redrawUrl(props)}>{messages.redraw}</a>

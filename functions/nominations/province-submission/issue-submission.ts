@@ -81,9 +81,12 @@ const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(pagePathn
 async function openFile(deps: IssueDeps, { submission, files }: SubmissionWithFiles, name: string): Promise<Reply> {
   if (name === "word") return downloadWordPaper(deps, submission);
 
-  if (name === "certificates" && submission.issue) return printCertificates(deps, submission);
-  const line = /^certificate-(\d+)$/u.exec(name)?.[1];
-  if (line !== undefined && submission.issue) return printCertificates(deps, submission, Number(line));
+  if (name === "certificates" && submission.issue) return printCertificates(deps, submission, { isBorderless: false });
+  if (name === "borderless" && submission.state !== "replaced")
+    return printCertificates(deps, submission, { isBorderless: true });
+  const [, style, line] = /^(certificate|borderless)-(\d+)$/u.exec(name) ?? [];
+  if (line !== undefined && submission.issue)
+    return printCertificates(deps, submission, { onlyLine: Number(line), isBorderless: style === "borderless" });
 
   const file = await findFile(deps, submission, files, name);
   if (!file) throw new NotFound("The submission has no such file");

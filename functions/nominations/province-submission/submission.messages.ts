@@ -75,7 +75,7 @@ const submissionMessages = defineMessages({
       name: (at: string) => `Tờ trình chưa có số, soạn lúc ${at}`,
       lead: "Số và ngày được để trống cho văn thư ghi sau khi ký. Ông/bà nhập số và ngày ở mục 4, không cần soạn lại.",
       wordLimits:
-        "Trong bản Word có thể sửa lời văn, nơi nhận, mức thưởng. Nếu đổi tên hoặc hình thức khen thưởng, xin soạn lại ở đây, vì hệ thống ghi nhận theo tệp PDF.",
+        "Trong bản Word có thể sửa lời văn và nơi nhận. Nếu đổi tên hoặc hình thức khen thưởng, xin soạn lại ở đây, vì hệ thống ghi nhận theo tệp PDF.",
       certificates:
         "Các giấy khen này chưa có số và ngày. Ghi nhận quyết định xong, ông/bà tải được bản có số và ngày để in.",
       redraw: "Sửa ký hiệu, người ký hoặc danh sách",
@@ -94,8 +94,11 @@ const submissionMessages = defineMessages({
       word: "Tải bản Word để sửa lời văn",
       wordSigning: "Bản Word có thể chuyển thành PDF rồi ký số, hoặc in ra ký tay.",
       wordLimits:
-        "Trong bản Word có thể sửa lời văn, nơi nhận, mức thưởng. Nếu đổi tên, hình thức khen thưởng, số hoặc ngày, xin soạn lại ở đây, vì hệ thống ghi nhận theo tệp PDF.",
+        "Trong bản Word có thể sửa lời văn và nơi nhận. Nếu đổi tên, hình thức khen thưởng, số hoặc ngày, xin soạn lại ở đây, vì hệ thống ghi nhận theo tệp PDF.",
       certificates: "Tải các giấy khen để in (PDF)",
+      borderless: "Tải bản không viền để in trên phôi (PDF)",
+      borderlessHint:
+        "Dùng cho phôi A4 ngang chỉ có viền: bản này vẫn in quốc hiệu và chữ “Giấy khen”. Xin in thử một tờ.",
       signedCopy: "Bản đã ký",
       discard: "Bỏ bản này",
       discardConsent: "Tôi không gửi bản này nữa. Các hồ sơ trong đó không bị ảnh hưởng.",
@@ -221,7 +224,7 @@ const submissionMessages = defineMessages({
       name: (at) => `Submission without a number, drawn ${at}`,
       lead: "The number and date are left blank for your clerk to fill in once it is signed. Enter them in step 4; do not draw the paper again.",
       wordLimits:
-        "In Word you may change the wording, recipients or prize. To change a name or an award, draw the paper again here, because the system records what the PDF says.",
+        "In Word you may change the wording and recipients. To change a name or an award, draw the paper again here, because the system records what the PDF says.",
       certificates:
         "These certificates have no number or date yet. Once the decision is recorded, you can download them with both.",
       redraw: "Change the code, signer or list",
@@ -240,8 +243,11 @@ const submissionMessages = defineMessages({
       word: "Download it in Word to edit the wording",
       wordSigning: "Turn the Word file into a PDF and sign it digitally, or print it and sign by hand.",
       wordLimits:
-        "In Word you may change the wording, recipients or prize. To change a name, an award, the number or the date, draw the paper again here, because the system records what the PDF says.",
+        "In Word you may change the wording and recipients. To change a name, an award, the number or the date, draw the paper again here, because the system records what the PDF says.",
       certificates: "Download the certificates to print (PDF)",
+      borderless: "Download them without a border (PDF)",
+      borderlessHint:
+        "For bought A4 landscape paper that has only a border: the national heading and the title are still printed. Try one sheet first.",
       signedCopy: "The signed document",
       discard: "Discard this paper",
       discardConsent: "I will not send this paper. Its dossiers are not affected.",

@@ -145,14 +145,26 @@ export function Uploads(props: UploadsProps) {
   );
 }
 
-export const CertificatesLink = (props: SubmissionProps) =>
-  props.submission.certificateSheets ? (
-    <p>
-      <ButtonLink href={`${pagePathname(usePageContext())}?file=certificates`} kind="secondary">
-        {messagesOf(props).issue.certificates}
-      </ButtonLink>
-    </p>
-  ) : null;
+export function CertificatesLinks(props: SubmissionProps) {
+  const path = pagePathname(usePageContext());
+  const { certificates, borderless, borderlessHint } = messagesOf(props).issue;
+  if (!props.submission.certificateSheets) return null;
+  return (
+    <>
+      <p>
+        <ButtonLink href={`${path}?file=certificates`} kind="secondary">
+          {certificates}
+        </ButtonLink>
+      </p>
+      <p>
+        <ButtonLink href={`${path}?file=borderless`} kind="secondary">
+          {borderless}
+        </ButtonLink>
+      </p>
+      <p class="hint">{borderlessHint}</p>
+    </>
+  );
+}
 
 /** `units` employ the people whom the paper lists. */
 export type SummaryProps = SubmissionProps & { readonly units: readonly Organisation[] };

@@ -28,6 +28,7 @@ export async function listBundleFolders(
   const found = await deps.nominations.findMany(entries.flatMap((one) => one.nominationId ?? []));
   const voteIds = new Set(found.flatMap((one) => one.blocResult?.meetingId ?? one.sessionId ?? []));
   const sheets = new Map(found.map(({ id, scoreSheet }) => [id, scoreSheet]));
+  const sections = [...Map.groupBy(entries, ({ award }) => award).values()];
   const papers = [
     ...(issue?.signed ?? []).map((file, index) => stored(deps, `to-trinh-${index + 1}`, file)),
     ...(issue?.minutes ?? []).map((file, index) => stored(deps, `bien-ban/bien-ban-hoi-dong-${index + 1}`, file)),
@@ -35,8 +36,17 @@ export async function listBundleFolders(
   return [
     () => Promise.resolve(papers),
     ...[...voteIds].toSorted((a, b) => a.localeCompare(b)).map((id) => () => loadMinutes(deps, id)),
-    ...entries.map((entry, index) => () => loadDossier(deps, entry, index, sheets.get(entry.nominationId ?? ""))),
+    ...entries.map(
+      (entry) => () => loadDossier(deps, entry, nameFolder(entry, sections), sheets.get(entry.nominationId ?? "")),
+    ),
   ];
+}
+
+/** Numbers a dossier's folder as the submission numbers its row: from 1 in each award's section. */
+function nameFolder(entry: SubmissionEntry, sections: readonly (readonly SubmissionEntry[])[]): string {
+  const section = sections.find((rows) => rows.includes(entry)) ?? [];
+  const parent = sections.length > 1 ? `ho-so/muc-${sections.indexOf(section) + 1}` : "ho-so";
+  return `${parent}/${String(section.indexOf(entry) + 1).padStart(3, "0")}-${toFileSlug(entry.name).slice(0, 50)}`;
 }
 
 /** Names are ASCII, because older unzip programs garble any other. */
@@ -66,7 +76,7 @@ async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]>
   return [{ name: `${path}-chua-ky.pdf`, read }];
 }
 
-async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: number, sheet: Nomination["scoreSheet"]) {
+async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, folder: string, sheet: Nomination["scoreSheet"]) {
   const { nominationId, dossierVersion, name } = entry;
   if (nominationId === undefined || dossierVersion === undefined) return [];
   const [dossier, received] = await Promise.all([
@@ -76,7 +86,6 @@ async function loadDossier(deps: ContentDeps, entry: SubmissionEntry, index: num
   const files = dossier ? filesOfVersion(dossier, received) : [];
   if (!dossier || hashDossier({ ...dossier, files }, deps.hasher) !== dossier.hash)
     throw new Altered(`Version ${dossierVersion} of ${nominationId} does not match its hash`);
-  const folder = `ho-so/${String(index + 1).padStart(3, "0")}-${toFileSlug(name).slice(0, 50)}`;
   const documents = files.map((file, order) => {
     const title = toFileSlug(slots[file.slot].vi).slice(0, 30);
     return stored(deps, `${folder}/${String(order + 1).padStart(2, "0")}-${title}`, file);

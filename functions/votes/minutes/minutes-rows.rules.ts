@@ -1,8 +1,8 @@
 import type { Session } from "#schemas/votes/session.ts";
 
 /**
- * Numbers the nominees through the tables of all awards. A name is printed only in its row, and the text refers to that
- * number, which is the same in every round.
+ * Numbers the nominees through the tables of all awards. The text refers to that number, which is the same in every
+ * round.
  */
 const numberRows = ({ candidates }: Pick<Session, "candidates">): ReadonlyMap<string, number> =>
   new Map(

@@ -41,7 +41,9 @@ it("cites a submission that was signed blank by the number that it was filed und
   expect(textOf(blank)).toMatch(/Số: \/TTr-LMHTX.*ngày …\.\. tháng …\.\./u);
 
   await appraise(newcomer);
-  const redraw = await reviewer.open(drawn.links.find(({ text }) => text === "Sửa người ký hoặc danh sách")!.href);
+  const redraw = await reviewer.open(
+    drawn.links.find(({ text }) => text === "Sửa ký hiệu, người ký hoặc danh sách")!.href,
+  );
   expect(redraw.forms.find(hasField("signer"))?.fields.getAll("listed")).toEqual([listed.id]);
 
   await season.advanceTime(3 * dayMs);

@@ -76,6 +76,11 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
                       {messages.reprint}
                       <span class="hidden"> – {line.name}</span>
                     </a>
+                    {" · "}
+                    <a href={`${pagePathname(pageContext)}?file=borderless-${line.entry}`}>
+                      {messages.reprintBorderless}
+                      <span class="hidden"> – {line.name}</span>
+                    </a>
                   </>
                 )}
               </li>

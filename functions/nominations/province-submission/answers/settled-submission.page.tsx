@@ -21,7 +21,7 @@ import { SignatureFacts } from "../../dossier/view/dossier-parts.page.tsx";
 import { RenumberingNotices, RenumberLink } from "../renumber/renumbering-notices.page.tsx";
 import { getSubmissionMessages } from "../submission.messages.ts";
 import {
-  CertificatesLink,
+  CertificatesLinks,
   Files,
   refusalErrors,
   SubmissionLayout,
@@ -95,7 +95,7 @@ export function SettledSubmissionPage(props: Props) {
           <h2>{getSubmissionMessages(language, kind).issue.signedCopy}</h2>
           <Files {...props} part="signed" />
           <SignatureFacts signatures={issue} />
-          {certifiedLine !== undefined && <CertificatesLink {...props} />}
+          {certifiedLine !== undefined && <CertificatesLinks {...props} />}
           <RenumberLink submission={submission} line={certifiedLine} />
           {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}
           <Files {...props} part="minutes" />

@@ -51,15 +51,19 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   const lines = nominations.map((listed) => ({
     ...listed,
     ...buildRow({ ...listed, merit: listed.merit ?? sharedMerit }, facts),
+    hasOwnMerit: listed.merit !== undefined,
   }));
   const isAnnexed = lines.length > maxInlineAwardees;
-  const rows = lines.map(({ name, unit, merit }) => ({
+  const hasSharedMerit = sharedMerit !== undefined || !hasOwnMerits;
+  // The article states a shared merit once, but the appendix's column has no gaps.
+  const hasMeritInEachRow = hasOwnMerits && (isAnnexed || !hasSharedMerit);
+  const rows = lines.map(({ name, unit, merit, hasOwnMerit }) => ({
     name,
     ...(unit !== "" && { place: isAnnexed ? upperFirst(unit) : unit }),
-    ...(hasOwnMerits && { merit }),
+    ...((hasOwnMerit || hasMeritInEachRow) && { merit }),
   }));
 
-  const grant = `Tặng Giấy khen của ${decidedBy} cho ${formatAwardeeCount(nominations)}${hasOwnMerits ? "" : ` ${merits}`}`;
+  const grant = `Tặng Giấy khen của ${decidedBy} cho ${formatAwardeeCount(nominations)}${hasSharedMerit ? ` ${merits}` : ""}`;
   const firstArticle: Article = isAnnexed
     ? { paragraphs: [`${grant} (có danh sách kèm theo).`] }
     : { paragraphs: [`${grant}${rows.length > 1 ? ", gồm:" : ":"}`], awardees: rows };

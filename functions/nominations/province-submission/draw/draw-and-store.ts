@@ -14,7 +14,7 @@ import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
 import { storePaperFile, storePaperPdf } from "./store-paper-files.ts";
-import { buildSubmissionDocument, formatIssuerName, type Listed } from "./submission-document.rules.ts";
+import { buildSubmissionDocument, formatIssuerName, type Listed, sortAsPrinted } from "./submission-document.rules.ts";
 
 export type DrawDeps = Pick<
   Deps,
@@ -71,7 +71,9 @@ export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<D
   const [unprintable] = findUnprintableTexts(document);
   if (unprintable) return { outcome: "unprintable", ...unprintable };
 
-  const unmarked = buildEntries(input, facts.organisations);
+  // The entries follow the printed order, by which the bundle numbers its folders.
+  const listed = kind === "decision" ? facts.nominations : sortAsPrinted(facts.nominations);
+  const unmarked = buildEntries({ ...input, listed }, facts.organisations);
   const buildContent = (ignored: readonly ProvinceSubmission[]) => {
     const marked = markRepeatedNames(unmarked, selectOtherDecisions(input, ignored));
     return { entries: marked, contentHash: deps.hasher(canonicalJson({ document, entries: marked })) };

@@ -10,7 +10,7 @@ import {
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import { numberCertificates, renameHolder } from "./commendation-document.rules.ts";
-import { storePaperPdf } from "./store-paper-files.ts";
+import { blankLabel, storePaperPdf } from "./store-paper-files.ts";
 import { buildWordPaper } from "./word-paper.rules.ts";
 
 export type RedrawDeps = Pick<
@@ -43,14 +43,17 @@ export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSub
   return { ...numbered, certificateSheets: await storePaperPdf(deps, numbered, pdf) };
 }
 
+/** `onlyLine` chooses one line by its index. */
+type PrintOptions = { readonly onlyLine?: number | undefined; readonly isBorderless: boolean };
+
 /**
- * Draws a recorded decision's certificates as its lines stand today: under its corrected number and names, and
- * without those whose award was voided. `onlyLine` chooses one line by its index.
+ * Draws a decision's certificates as its lines stand today: under its corrected number and names, and without those
+ * whose award was voided.
  */
 export async function printCertificates(
   deps: RedrawDeps,
   submission: ProvinceSubmission,
-  onlyLine?: number,
+  { onlyLine, isBorderless }: PrintOptions,
 ): Promise<Reply> {
   const { id, entries, drawn, certificateSheets } = submission;
   const standing = getStandingNumber(submission);
@@ -74,11 +77,13 @@ export async function printCertificates(
       corrected: lines.get(index)?.name ?? listed,
     });
   });
-  const suffix = onlyLine === undefined ? "" : `-${onlyLine + 1}`;
-  return pdfReply(
-    await deps.drawCertificates(numberCertificates({ ...sheets, holders }, standing)),
-    `giay-khen-${standing.number}${suffix}.pdf`,
-  );
+  const content = numberCertificates({ ...sheets, holders, ...(isBorderless && { isBorderless }) }, standing);
+  const name = [
+    `giay-khen-${standing.number ?? blankLabel}`,
+    ...(onlyLine === undefined ? [] : [onlyLine + 1]),
+    ...(isBorderless ? ["khong-vien"] : []),
+  ].join("-");
+  return pdfReply(await deps.drawCertificates(content), `${name}.pdf`);
 }
 
 /** The PDF's own content is read, because the registry and the wording may have changed since it was drawn. */

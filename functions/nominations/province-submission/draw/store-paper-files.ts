@@ -6,7 +6,7 @@ export type StoreDeps = Pick<Deps, "files" | "hasher">;
 type Paper = Pick<ProvinceSubmission, "contentHash" | "id" | "number">;
 
 /** Stands for the number in a blank paper's file name. */
-const blankLabel = "chua-co-so";
+export const blankLabel = "chua-co-so";
 
 /** Stores a file of a paper. Its id follows from the paper's content and `label`, so a repeat makes no second one. */
 export const storePaperFile = (

@@ -102,9 +102,7 @@ export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocum
   const numbered = { number, issuerCode, ...(alliance.id !== undefined && { allianceId: alliance.id }) };
   const printed = getPrintedNumberAndDate(facts);
 
-  // The best rank opens the first section, so that a bloc's flag precedes its certificates.
-  const bestFirst = nominations.toSorted((a, b) => rankOf(a) - rankOf(b));
-  const groups = [...Map.groupBy(bestFirst, ({ award }) => award)].map(([award, listed]) => ({
+  const groups = [...Map.groupBy(sortAsPrinted(nominations), ({ award }) => award)].map(([award, listed]) => ({
     grant: formatGrant(award, facts),
     isPassedOn: isStateAward(award) && !addressee.includes(awardGrantors[getAward(award).grantor].vi),
     listed,
@@ -149,13 +147,22 @@ export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocum
       reference: `Kèm theo Tờ trình số ${formatSubmissionNumber(numbered)} ${formatDocumentDate(printed.date)} của ${issuer}`,
       sections: groups.map(({ grant, listed }, index) => ({
         heading: `${second ? `${index + 1}. ` : ""}Đề nghị ${grant}`,
-        rows: listed.toSorted(compareRows).map((nomination) => {
+        rows: listed.map((nomination) => {
           const { name, unit, merit } = buildRow(nomination, facts);
           return { name, unit: upperFirst(unit), merit: withRanking(merit, nomination) };
         }),
       })),
     },
   };
+}
+
+/**
+ * Sorts nominees as a submission's list prints them, one section for each award. The best rank opens the first section,
+ * so that a bloc's flag precedes its certificates.
+ */
+export function sortAsPrinted<Nominee extends Listed>(nominations: readonly Nominee[]): Nominee[] {
+  const bestFirst = nominations.toSorted((a, b) => rankOf(a) - rankOf(b));
+  return [...Map.groupBy(bestFirst, ({ award }) => award).values()].flatMap((section) => section.toSorted(compareRows));
 }
 
 const rankOf = ({ ranking }: Listed): number => ranking?.rank ?? Number.MAX_SAFE_INTEGER;

@@ -8,10 +8,10 @@ import { renderPages, wholePage, type RenderedPage } from "./render-pages.ts";
 
 const renderMinutes = async (minutes: MinutesDocument) => renderPages(await drawMinutes(minutes), 60);
 
-/** Returns all text without whitespace, because cells and lines can wrap anywhere. */
+/** Returns all text without whitespace and page numbers, because cells and lines can wrap anywhere. */
 const compactText = (pages: readonly RenderedPage[]) =>
   pages
-    .map(({ letters }) => letters.map(({ text }) => text).join(""))
+    .map(({ letters }) => letters.map(({ text, top }) => (top < 15 ? "" : text)).join(""))
     .join("")
     .replace(/\s/gu, "");
 

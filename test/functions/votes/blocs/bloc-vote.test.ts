@@ -75,8 +75,9 @@ it("ranks for two flags and two certificates in a bloc of twelve that its allian
     code: "BB-KTĐ",
   });
   expect(minutes.officers[0]).toBe("Chủ tọa: Y Lan, Khối trưởng.");
+  const [third, fourth] = [await deps.findNomination(nominees[2]!), await deps.findNomination(nominees[3]!)];
   expect(minutes.result[1]).toContain(
-    "Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh cho 02 tập thể có số thứ tự 03, 04 trong bảng kết quả.",
+    `Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh cho 02 tập thể: ${third.nominee.name}; ${fourth.nominee.name} (số thứ tự 03, 04 trong bảng kết quả).`,
   );
   const receipt = String(receipts.mock.results[0]?.value);
   const checked = parsePage(

@@ -137,7 +137,9 @@ describe("the minutes of a tie", () => {
   });
 
   it("include the chair's choice in the final result", () => {
-    expect(minutes.result[0]).toContain("cho 03 tập thể có số thứ tự 01, 02, 04 trong");
+    expect(minutes.result[0]).toMatch(
+      /cho 03 tập thể: [^;]+; [^;]+; HTX Công bằng Thuận An \(số thứ tự 01, 02, 04 trong bảng kết quả\)\.$/u,
+    );
     expect(minutes.result[1]).toBe("Không được chọn: 01 tập thể có số thứ tự 03 trong bảng kết quả.");
     expect(minutes.rounds[1]?.lists[0]?.nominees).toMatchObject([
       { row: 3, name: "HTX đan len Quý Anh" },
@@ -185,9 +187,21 @@ describe("the minutes of a council", () => {
   });
 });
 
-it("name each nominee once, and number the rows through all awards", () => {
+it("name an award's winners in the conclusion, unless there are more than thirty", () => {
+  const conclusions = [60, 120].flatMap((nominees) => councilMinutes(15, nominees).result);
+  const winners = conclusions
+    .filter((line) => line.includes("thống nhất"))
+    .map((line) => ({
+      count: Number(/ cho (\d+) /u.exec(line)?.[1]),
+      names: /: (.*) \(số thứ tự/u.exec(line)?.[1]?.split("; ").length,
+    }));
+  expect(new Set(winners.map(({ count }) => count > 30))).toEqual(new Set([false, true]));
+  for (const { count, names } of winners) expect(names).toBe(count > 30 ? undefined : count);
+});
+
+it("name each nominee once before the conclusion, and number the rows through all awards", () => {
   for (const minutes of [clusterMinutes(), councilMinutes(15, 60)]) {
-    const { rounds, members, ...text } = minutes;
+    const { rounds, members, result: _conclusion, ...text } = minutes;
     const { lists, ...round } = rounds[0]!;
     const nominees = lists.flatMap((list) => list.nominees);
     expect(nominees.map(({ row }) => row)).toEqual(nominees.map((_, index) => index + 1));
