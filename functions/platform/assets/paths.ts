@@ -4,7 +4,7 @@
 export const assetPaths = {
   stylesheet: "/assets/stylesheet.753ff9aa1198.css",
   wordText: "/assets/word-text.220d795e6113.css",
-  upload: "/assets/upload.e896ac71fb2b.js",
+  upload: "/assets/upload.1b90ea4cf10e.js",
   compare: "/assets/compare.87722795690f.js",
   back: "/assets/back.e9ad3fce9875.js",
   draft: "/assets/draft.9a8673e1bfb3.js",

@@ -175,13 +175,22 @@ const trackUnanswered = (form) => {
   // The key begins with `incoming/{record}/{slot}`.
   const name = `unanswered:${form.elements.key.value.split("/", 3).join("/")}`;
   let upload;
-  const store = () => upload && withStorage((storage) => storage.setItem(name, upload));
+  let isStored = false;
+  const readStored = () => withStorage((storage) => storage.getItem(name));
+  const store = () => {
+    if (!upload || isStored) return;
+    withStorage((storage) => storage.setItem(name, upload));
+    isStored = readStored() === upload;
+  };
   addEventListener("pagehide", store);
   return {
     store,
-    read: () => upload ?? withStorage((storage) => storage.getItem(name)),
+    read: () => upload ?? readStored(),
+    /** Whether another tab or form may have given the upload up, so that the server drops every copy of it. */
+    isGivenUp: () => isStored && readStored() !== upload,
     set: (latest) => {
       upload = latest;
+      isStored = false;
       withStorage((storage) => storage.removeItem(name));
     },
   };
@@ -334,7 +343,19 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     location.assign(next);
   };
 
+  const startBatch = (files) => {
+    dropRequests();
+    // A renewed form would count the pages that have arrived as older files.
+    batch = {
+      id: createBatchId(),
+      pages: files.map((file, index) => ({ file, index, isSent: false })),
+      abandons: unanswered.read(),
+      returnTo: form.elements.success_action_redirect.value,
+    };
+  };
+
   const sendBatch = async () => {
+    if (unanswered.isGivenUp()) startBatch(batch.pages.map(({ file }) => file));
     const { pages } = batch;
     for (const page of pages.filter(({ isSent }) => !isSent)) {
       const count = pages.length > 1 ? ` (${page.index + 1}/${pages.length})` : "";
@@ -347,6 +368,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
       const outcome = await sendSigned(page, upload.content, text);
       if (outcome === "overtaken" || page.isSent) return;
       if (outcome !== "sent") return offerRetry(form.dataset[outcome]);
+      if (unanswered.isGivenUp()) return offerRetry(silent);
       page.isSent = true;
       unanswered.set(undefined);
       dropRequests();
@@ -357,18 +379,8 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   // Choosing files of an interrupted batch again continues it, so that its other pages are not forgotten.
   const adoptFiles = (files) => {
     const places = files.map((file) => batch?.pages.find((page) => isSameFile(page.file, file)));
-    if (!places.includes(undefined) && new Set(places).size === files.length) {
-      places.forEach((page, index) => (page.file = files[index]));
-      return;
-    }
-    const pages = files.map((file, index) => ({ file, index, isSent: false }));
-    // A renewed form would count the pages that have arrived as older files.
-    batch = {
-      id: createBatchId(),
-      pages,
-      abandons: unanswered.read(),
-      returnTo: form.elements.success_action_redirect.value,
-    };
+    if (places.includes(undefined) || new Set(places).size < files.length) startBatch(files);
+    else places.forEach((page, index) => (page.file = files[index]));
   };
 
   const sendChosen = async () => {

@@ -51,26 +51,52 @@ it("offers to send again after 60 seconds without progress", async () => {
   expect(await page.locator("form[data-upload] [role=status]").textContent()).toContain("Đang tải lên");
 });
 
-it("names a stalled upload as abandoned in the next one, also after a reload", async () => {
-  await using visit = await openBrowserPage(browser, stage.url, { as });
-  const { page } = visit;
-  page.on("dialog", (dialog) => void dialog.accept());
-  await page.route(stage.store, () => undefined);
-  await page.addInitScript(`{
+/** Keeps the key of each tab's latest upload in its `sentKey`. */
+const recordKeys = (page: Page) =>
+  page.context().addInitScript(`{
     const { send } = XMLHttpRequest.prototype;
     XMLHttpRequest.prototype.send = function (body) {
       window.sentKey = body.get("key");
       send.call(this, body);
     };
   }`);
-  const sendFromNewPage = async () => {
-    await page.goto(`/nominations/${stage.nominations.draft}/files`);
-    await Promise.all([page.waitForRequest(isUpload), chooseFile(page)]);
-    return page.evaluate<string>("sentKey");
-  };
 
-  const stalledBatch = (await sendFromNewPage()).split("/").at(-1);
-  expect((await sendFromNewPage()).split("/not/")[1]).toBe(`${stalledBatch}.0`);
+async function readKeySentBy(page: Page, act: () => Promise<void>): Promise<string> {
+  await Promise.all([page.waitForRequest(isUpload), act()]);
+  return page.evaluate<string>("sentKey");
+}
+
+async function sendFromNewPage(page: Page): Promise<string> {
+  await page.goto(`/nominations/${stage.nominations.draft}/files`);
+  await page.getByText("Giấy tờ khác, nếu có").click();
+  return readKeySentBy(page, () => chooseFile(page));
+}
+
+it("names a stalled upload as abandoned in the next one, also after a reload", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  page.on("dialog", (dialog) => void dialog.accept());
+  await page.route(stage.store, () => undefined);
+  await recordKeys(page);
+
+  const stalledBatch = (await sendFromNewPage(page)).split("/").at(-1);
+  expect((await sendFromNewPage(page)).split("/not/")[1]).toBe(`${stalledBatch}.0`);
+});
+
+it("sends a file again as a new upload, once another tab has abandoned the first", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await page.context().route(stage.store, (route) => route.abort());
+  await recordKeys(page);
+  const retry = () => readKeySentBy(page, () => page.locator(retryButton).click());
+
+  const cutBatch = (await sendFromNewPage(page)).split("/").at(-1);
+  expect((await retry()).split("/").at(-1)).toBe(cutBatch);
+  await page.locator(retryButton).waitFor();
+
+  const abandoned = `/not/${cutBatch}.0`;
+  expect(await sendFromNewPage(await page.context().newPage())).toContain(abandoned);
+  expect(await retry()).toContain(abandoned);
 });
 
 it("offers to send again if the renewal of an expired form stalls", async () => {
