@@ -95,11 +95,12 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Trình ký, xin văn thư cấp số, rồi tải bản đã ký và biên bản họp Hội đồng lên. Ghi số và ngày, bấm ${button.submission.issue.act}.
       Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản. Thư mục của từng hồ sơ mang số thứ tự như trong tờ trình.`,
     "Ghi nhận trả lời": lines`
-      Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên, bấm ${button.answer.act}.
+      Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên hoặc đánh dấu một ô cho tất cả, bấm ${button.answer.act}.
       Người thẩm định khác hoặc người quản trị xác nhận ở trang ${page.earlierAwards}, cả với giấy khen.
       Tra cứu ai đã được khen ở trang ${page.awards}.`,
     "Báo cáo, nộp lưu": lines`
-      Tải báo cáo năm (Word) ở trang ${page.province}, rồi viết tiếp những chỗ được đánh dấu. Tải vào tháng 6 thì có số liệu sáu tháng.
+      Tải báo cáo năm (Word) ở trang ${page.province}, rồi viết tiếp những chỗ được tô màu. Điều gì hệ thống không có ghi nhận, như giao ước ký trên giấy, thì báo cáo để ông/bà viết.
+      Tháng 6, tải báo cáo 6 tháng đầu năm cũng ở trang đó. Báo cáo này tính theo ngày của văn bản: trình tháng 12, có quyết định tháng 2 thì chỉ tính là được tặng.
       Nhờ người vận hành máy chủ chạy lệnh ${"npx suy-ton export"} để lưu hồ sơ của năm.`,
   },
   paper: {
@@ -184,11 +185,12 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       Have it signed and numbered, and upload it with the council’s minutes. Enter its number and date, and press ${button.submission.issue.act}.
       Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing. Each dossier’s folder has its number in the submission.`,
     "Record the answer": lines`
-      When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name and press ${button.answer.act}.
+      When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name or the one box for all, and press ${button.answer.act}.
       Another reviewer or the administrator confirms at ${page.earlierAwards}, also for commendations.
       Look up who holds an award at ${page.awards}.`,
     "Report and archive": lines`
-      Download the year’s report (Word) at ${page.province}, and complete its marked places. In June it gives the half-year’s figures.
+      Download the year’s report (Word) at ${page.province}, and complete its highlighted places. Whatever is not on record, such as pledges on paper, is left for you to write.
+      In June, download the half-year’s report there. It counts by the papers’ dates, so a December proposal that is decided in February counts only as granted.
       Ask the server’s operator to run ${"npx suy-ton export"} to archive the year.`,
   },
   paper: {

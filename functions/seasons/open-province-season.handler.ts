@@ -63,7 +63,15 @@ async function serveSeasonForm(deps: ProvinceSeasonDeps, request: AuthorisedRequ
     form: provinceSeasonForm(language, allianceId, today, isServedAlone),
     defaults: suggestSeason(alliance, seasons[0], { year, opens: today }, isServedAlone),
     render: (form) =>
-      ProvinceSeasonsPage({ alliance, seasons, hasCurrent, said: request.query.get("said"), slowAnnouncement, form }),
+      ProvinceSeasonsPage({
+        alliance,
+        seasons,
+        hasCurrent,
+        thisYear: yearOf(today),
+        said: request.query.get("said"),
+        slowAnnouncement,
+        form,
+      }),
     save: async (values) => {
       const otherYear = questionNamedYear(language, values, request.form);
       if (otherYear !== undefined) return { errors: { year: otherYear } };

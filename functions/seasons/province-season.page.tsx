@@ -18,7 +18,7 @@ import { DayAskedField } from "./far-day.page.tsx";
 import { YearAskedField } from "./named-year.page.tsx";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 import { seasonMessages } from "./season.messages.ts";
-import { listYearEndLinks } from "./year-end.rules.ts";
+import { listHalfYearLinks, listYearEndLinks } from "./year-end.rules.ts";
 
 export const provinceSeasonsPath = (allianceId: string): string => `${routes.provinceSeasons()}?alliance=${allianceId}`;
 
@@ -28,6 +28,7 @@ type ListProps = {
   readonly seasons: readonly Season[];
   /** A season accepts nominations now or later, so a new one is rarely wanted. */
   readonly hasCurrent: boolean;
+  readonly thisYear: number;
   readonly said: string | null;
   readonly slowAnnouncement?: SlowAnnouncement | undefined;
 };
@@ -85,6 +86,7 @@ export function ProvinceSeasonsPage(props: ListProps) {
           { href: routes.campaigns(), title: uiMessages[language].nav.campaigns },
           { href: routes.submissions(), title: messages.submissions },
           ...listYearEndLinks(alliance.id, seasons, language),
+          ...listHalfYearLinks(alliance.id, seasons, props.thisYear, language),
         ]}
       />
     </Layout>

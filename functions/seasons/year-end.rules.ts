@@ -19,3 +19,17 @@ export function listYearEndLinks(allianceId: string, seasons: readonly Season[],
     })),
   ];
 }
+
+/** Links this year's half-year report, which needs no season of its own, and last year's once an earlier year had one. */
+export function listHalfYearLinks(
+  allianceId: string,
+  seasons: readonly Season[],
+  thisYear: number,
+  language: Language,
+): Link[] {
+  const years = seasons.some(({ year }) => year < thisYear) ? [thisYear, thisYear - 1] : [thisYear];
+  return years.map((year) => ({
+    href: `${routes.provinceReport()}?alliance=${allianceId}&year=${year}&part=H1`,
+    title: provinceSeasonMessages[language].halfYearReport(year),
+  }));
+}

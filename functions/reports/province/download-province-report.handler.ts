@@ -6,18 +6,16 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { docxReply, type Reply } from "#functions/platform/reply.ts";
 import { readYear } from "#functions/registry/show/registry-view.rules.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
-import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
-import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { loadValidGrants } from "../grants/load-grants.ts";
+import { periodKeyPrefix, yearParts } from "../results/period.rules.ts";
+import { loadProvinceRecords } from "./load-province-records.ts";
 import { buildProvinceReport } from "./province-document.rules.ts";
-import type { ProvinceRecords } from "./province-report.rules.ts";
 
 const dependencies = [
   providers.clock,
   providers.earlierAwards,
   providers.makeDocument,
+  providers.nominations,
   providers.registry,
   providers.submissions,
 ];
@@ -35,26 +33,12 @@ export async function downloadProvinceReport(
   const thisYear = Number(toLocalDate(deps.clock.now()).slice(0, 4));
   const year = query.has("year") ? readYear(query) : thisYear;
   if (year === undefined) throw new InvalidInput('Query parameter "year" must be a year from 2000 to 2099');
-  const issuerCode = findLatestIssuerCode(await deps.submissions.listByAlliance(alliance.id), alliance.id);
-  const report = buildProvinceReport({ ...(await loadRecords(deps, alliance, year)), issuerCode });
-  return docxReply(await deps.makeDocument(report), `bao-cao-thi-dua-khen-thuong-${year}.docx`);
-}
+  const part = yearParts.find((one) => one === (query.get("part") ?? "year"));
+  if (!part) throw new InvalidInput('Query parameter "part" must be H1, H2 or year');
 
-async function loadRecords(deps: ReportDeps, alliance: Organisation, year: number): Promise<ProvinceRecords> {
-  // A sent paper stays with its issuer, also after a merger.
-  const issuerIds = [alliance.id, ...alliance.predecessors];
-  const [blocs, ...lists] = await Promise.all([
-    loadBlocsWithPledges(deps, alliance, { year }),
-    ...issuerIds.map((id) => deps.submissions.listSentForYear(id, year)),
-  ]);
-  const sent = lists.flat();
-  const { grants, voidedIds } = await loadValidGrants(deps, sent);
-  const organisations = await deps.registry.findOrganisations([
-    ...blocs.map(({ bloc }) => bloc.leader),
-    ...grants.map(({ organisationId }) => organisationId),
-  ]);
-  const today = toLocalDate(deps.clock.now());
-  return { alliance, year, today, blocs, sent, grants, voidedIds, organisations };
+  const period = { year, part };
+  const report = buildProvinceReport(await loadProvinceRecords(deps, alliance, period));
+  return docxReply(await deps.makeDocument(report), `bao-cao-thi-dua-khen-thuong-${periodKeyPrefix(period)}.docx`);
 }
 
 export const handler = page({

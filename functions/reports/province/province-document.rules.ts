@@ -1,15 +1,22 @@
 import {
   buildIssuerHeading,
-  formatIssuerName,
   nameProvince,
 } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
-import type { WordDocument } from "#schemas/documents/word-document.ts";
+import type { WordDocument, WordParagraph } from "#schemas/documents/word-document.ts";
 import { getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { formatLocality } from "#schemas/values/province-name.ts";
+import {
+  firstDayOfPeriod,
+  formatPeriodInVietnamese,
+  lastDayOfPeriod,
+  nextPeriod,
+  type ResultsPeriod,
+} from "../results/period.rules.ts";
 import { totalGranted } from "../results/results.rules.ts";
 import { formatCount, formatRecipients, heading, paragraph, placeholder, title } from "../word-parts.rules.ts";
+import { describeBlocs } from "./province-blocs.rules.ts";
 import {
   type AwardResult,
   describeOtherOutcomes,
@@ -18,30 +25,32 @@ import {
 } from "./province-report.rules.ts";
 import { buildProvinceTables } from "./province-tables.rules.ts";
 
-/** Builds a province's editable annual report. Sections without data get marked placeholders. */
+/** Builds a province's editable report on a year or half-year. Sections without data get marked placeholders. */
 export function buildProvinceReport(records: ProvinceRecords): WordDocument {
-  const { alliance, year, today } = records;
+  const { alliance, period, today } = records;
+  const [past, coming] = [formatPeriodInVietnamese(period), formatPeriodInVietnamese(nextPeriod(period))];
+  const review = period.part === "year" ? "Tổng kết" : "Sơ kết";
   return {
     ...buildIssuerHeading(alliance),
     code: `BC-${getIssuerCode(records)}`,
     year: Number(today.slice(0, 4)),
     kind: "BÁO CÁO",
-    subject: [`Tổng kết công tác thi đua, khen thưởng năm ${year},`, `phương hướng, nhiệm vụ năm ${year + 1}`],
+    subject: [`${review} công tác thi đua, khen thưởng ${past},`, `phương hướng, nhiệm vụ ${coming}`],
     body: [
-      ...title("Phần I", `KẾT QUẢ CÔNG TÁC THI ĐUA, KHEN THƯỞNG NĂM ${year}`),
+      ...title("Phần I", `KẾT QUẢ CÔNG TÁC THI ĐUA, KHEN THƯỞNG ${past.toUpperCase()}`),
       heading("I. Công tác chỉ đạo, triển khai"),
       placeholder("văn bản đã ban hành, phong trào đã phát động"),
       heading("II. Hoạt động của các khối thi đua"),
-      paragraph(describeBlocs(records)),
+      ...describeBlocs(records),
       heading("III. Kết quả khen thưởng"),
-      ...describeAwards(records).map(paragraph),
-      placeholder("khen thưởng do cơ quan khác xét tặng, nếu có"),
+      ...describeAwards(records),
       heading("IV. Đánh giá chung"),
       placeholder("kết quả đạt được; tồn tại, hạn chế; nguyên nhân"),
-      ...title("Phần II", `PHƯƠNG HƯỚNG, NHIỆM VỤ NĂM ${year + 1}`),
+      ...title("Phần II", `PHƯƠNG HƯỚNG, NHIỆM VỤ ${coming.toUpperCase()}`),
       placeholder("nhiệm vụ trọng tâm; biện pháp tổ chức thực hiện"),
     ],
     recipients: [
+      "Liên minh Hợp tác xã Việt Nam (b/c)",
       `Hội đồng Thi đua - Khen thưởng ${formatLocality(alliance)} (b/c)`,
       ...(records.blocs.length > 0 ? ["Các khối thi đua"] : []),
       "Lưu: VT",
@@ -51,31 +60,34 @@ export function buildProvinceReport(records: ProvinceRecords): WordDocument {
   };
 }
 
-function describeBlocs({ alliance, year, blocs }: ProvinceRecords): string {
-  const opening = `Năm ${year}, ${formatIssuerName(alliance.name)}`;
-  if (blocs.length === 0) return `${opening} không chia khối thi đua.`;
-  const members = blocs.reduce((sum, { bloc }) => sum + bloc.members.length, 0);
-  const pledges = blocs.reduce((sum, { pledged }) => sum + pledged, 0);
-  const signed = pledges === 0 ? "chưa có đơn vị nào" : `${formatCount(pledges)} đơn vị đã`;
-  return `${opening} tổ chức ${formatCount(blocs.length)} khối thi đua với ${formatCount(members)} đơn vị thành viên; ${signed} ký giao ước thi đua.`;
-}
-
-function describeAwards(records: ProvinceRecords): string[] {
-  const { alliance, year, today } = records;
+function describeAwards(records: ProvinceRecords): WordParagraph[] {
+  const { alliance, period } = records;
   const results = summariseAwards(records);
-  const opening = `Tính đến ${formatOfficialDate(today)}`;
-  if (results.length === 0) return [`${opening}, chưa có đề nghị hay quyết định khen thưởng nào của năm ${year}.`];
+  if (results.length === 0) return [placeholder(`kết quả khen thưởng ${formatPeriodInVietnamese(period)}`)];
+
   return [
-    `${opening}, kết quả khen thưởng năm ${year} như sau:`,
-    ...results.map(
-      (result) => `- ${nameProvince(getAward(result.award).name.vi, alliance)}: ${describeResult(result)}.`,
+    paragraph(introduceAwards(records)),
+    ...results.map((result) =>
+      paragraph(`- ${nameProvince(getAward(result.award).name.vi, alliance)}: ${describeResult(result, period)}.`),
     ),
+    placeholder("khen thưởng chưa nêu ở trên, kể cả của Liên minh Hợp tác xã Việt Nam và cơ quan khác, nếu có"),
   ];
 }
 
-function describeResult(result: AwardResult): string {
+function introduceAwards({ period, today }: ProvinceRecords): string {
+  if (period.part === "year")
+    return `Tính đến ${formatOfficialDate(today)}, kết quả khen thưởng năm ${period.year} như sau:`;
+
+  const lastDay = lastDayOfPeriod(period);
+  const from = formatOfficialDate(firstDayOfPeriod(period));
+  const until = formatOfficialDate(today < lastDay ? today : lastDay);
+  return `Từ ${from} đến ${until}, tính theo ngày của từng văn bản, kết quả khen thưởng như sau:`;
+}
+
+function describeResult(result: AwardResult, { part }: ResultsPeriod): string {
   const { award, proposed, granted, refused, unanswered } = result;
-  const { gained, lost, left } = describeOtherOutcomes(result);
+  const { gained, lost, left, carried } = describeOtherOutcomes(result);
+  const waiting = part === "year" ? "đang chờ trả lời" : "mới trình chưa có trả lời trong kỳ";
   if (getAward(award).grantor === "provincial-alliance") return `đã tặng cho ${formatRecipients(granted)}`;
   return [
     totalGranted(proposed) > 0 && `đã trình ${formatRecipients(proposed)}`,
@@ -84,7 +96,8 @@ function describeResult(result: AwardResult): string {
     lost,
     refused > 0 && `${formatCount(refused)} trường hợp không được tặng`,
     left,
-    unanswered > 0 && `${formatCount(unanswered)} trường hợp đang chờ trả lời`,
+    carried,
+    unanswered > 0 && `${formatCount(unanswered)} trường hợp ${waiting}`,
   ]
     .filter(Boolean)
     .join("; ");

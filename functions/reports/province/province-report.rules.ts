@@ -1,24 +1,36 @@
+import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { type AwardCode, awardCodes } from "#schemas/catalogue/awards.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
+import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
 import { lineAwardState, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type AnsweredSubmission, countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
+import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "../results/period.rules.ts";
 import type { GrantCounts } from "../results/results.rules.ts";
 import { formatCount } from "../word-parts.rules.ts";
 
-/** A province's records for the awards of one year, whenever they were sent or answered. */
+/** A nominee that its bloc chose, and the award for which it did. */
+export type RankedNominee = Pick<Nomination, "nominee"> & NonNullable<Nomination["blocResult"]>;
+
+/**
+ * A province's records for a report. A year has the papers for its awards, whenever they were sent or answered. A
+ * half-year has the papers that are dated in it.
+ */
 export type ProvinceRecords = {
   /** The code of the paper that the alliance filed last. */
-  readonly issuerCode?: string;
+  readonly issuerCode?: string | undefined;
   readonly alliance: Organisation;
-  readonly year: number;
+  readonly period: ResultsPeriod;
   readonly today: LocalDate;
   readonly blocs: readonly { readonly bloc: Cluster; readonly pledged: number }[];
+  /** Empty for a half-year, because a bloc's result has no date here. */
+  readonly seasons: readonly { readonly name: string; readonly ranked: readonly RankedNominee[] }[];
   readonly sent: readonly AnsweredSubmission[];
   readonly grants: readonly OutsideGrant[];
   /** The entries of the grants that were refused or withdrawn afterwards. */
   readonly voidedIds: ReadonlySet<Id>;
-  /** The blocs' leaders and the recipients' units. */
+  /** The blocs' leaders and winners, and the recipients' units. */
   readonly organisations: readonly Organisation[];
 };
 
@@ -36,38 +48,55 @@ export type AwardResult = {
   /** How many of `proposed` got no award entry, because their dossiers had left the submission. */
   readonly left: number;
   readonly unanswered: number;
+  /** How many of the answered were proposed before the half-year, and so are not in `proposed`. */
+  readonly carriedOver: number;
 };
 
-/** Lists the awards that were proposed or granted, in catalogue order. */
-export function summariseAwards({ sent, grants, voidedIds }: ProvinceRecords): AwardResult[] {
+/** Whether a paper of this date counts. A year takes its papers by their awards' year instead. */
+export const isReported = (period: ResultsPeriod, date: LocalDate): boolean =>
+  period.part === "year" || (firstDayOfPeriod(period) <= date && date <= lastDayOfPeriod(period));
+
+/** Lists the awards that were proposed, answered or granted, in catalogue order. */
+export function summariseAwards(records: ProvinceRecords): AwardResult[] {
+  const { sent, grants } = records;
   const entries = sent
     .filter(({ submission }) => submission.kind === "proposal")
-    .flatMap(({ submission, answers }) => {
-      const outcomes = mapAnsweredLines(answers);
-      return submission.entries.map(({ award, nominee }, index) => ({
-        award,
-        nomineeKind: nominee?.kind,
-        outcome: outcomes.get(index),
-        state: lineAwardState(outcomes.get(index), voidedIds),
-      }));
-    });
+    .flatMap((proposal) => listReportedEntries(proposal, records));
   const changes = entries.flatMap(({ award, state, outcome: { granted } = {} }) =>
     granted && granted.award !== award && state === "held" ? { from: award, to: granted.award } : [],
   );
   return awardCodes.flatMap((award) => {
-    const proposed = entries.filter((entry) => entry.award === award);
+    const ofAward = entries.filter((entry) => entry.award === award);
+    const proposed = ofAward.filter(({ isCarriedOver }) => !isCarriedOver);
     const granted = grants.filter((grant) => grant.award === award);
-    if (proposed.length === 0 && granted.length === 0) return [];
+    if (ofAward.length === 0 && granted.length === 0) return [];
     return {
       award,
       proposed: countRecipients(proposed),
       granted: countRecipients(granted),
       proposedForOther: changes.filter(({ to }) => to === award).length,
       grantedOther: changes.filter(({ from }) => from === award).length,
-      refused: proposed.filter(({ state }) => state === "refused" || state === "voided").length,
-      left: proposed.filter(({ state }) => state === "left").length,
+      refused: ofAward.filter(({ state }) => state === "refused" || state === "voided").length,
+      left: ofAward.filter(({ state }) => state === "left").length,
       unanswered: proposed.filter(({ state }) => state === "awaited").length,
+      carriedOver: ofAward.length - proposed.length,
     };
+  });
+}
+
+/** Lists a proposal's entries that were sent or answered in the period. A later answer does not count yet. */
+function listReportedEntries({ submission, answers }: AnsweredSubmission, { period, voidedIds }: ProvinceRecords) {
+  const lines = mapAnsweredLines(answers);
+  const isCarriedOver = !isReported(period, getStandingNumber(submission).date);
+
+  return submission.entries.flatMap(({ award, nominee }, index) => {
+    const line = lines.get(index);
+    const state = lineAwardState(line, voidedIds);
+    const paper = line && (state === "held" ? line.answer : citeUngrantedLine(submission, line, answers));
+
+    const entry = { award, nomineeKind: nominee?.kind, isCarriedOver };
+    if (paper && isReported(period, paper.date)) return { ...entry, outcome: line, state };
+    return isCarriedOver ? [] : { ...entry, outcome: undefined, state: "awaited" as const };
   });
 }
 
@@ -76,8 +105,11 @@ export const describeOtherOutcomes = ({
   proposedForOther,
   grantedOther,
   left,
-}: AwardResult): Record<"gained" | "lost" | "left", string | false> => ({
+  carriedOver,
+}: AwardResult): Record<"gained" | "lost" | "left" | "carried", string | false> => ({
   gained: proposedForOther > 0 && `${formatCount(proposedForOther)} trường hợp được trình hình thức khác`,
   lost: grantedOther > 0 && `${formatCount(grantedOther)} trường hợp được tặng hình thức khác`,
   left: left > 0 && `${formatCount(left)} trường hợp hồ sơ đã rút hoặc dừng xét`,
+  carried:
+    carriedOver > 0 && `trong số đã có kết quả, ${formatCount(carriedOver)} trường hợp được trình từ trước kỳ báo cáo`,
 });

@@ -11,11 +11,17 @@ import { describeOtherOutcomes, type ProvinceRecords, summariseAwards } from "./
 export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
   const { alliance, blocs, grants, organisations } = records;
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
+  const hasPledges = blocs.some(({ pledged }) => pledged > 0);
   const tables: WordTable[] = [
     withTotals({
       caption: "Các khối thi đua",
-      columns: ["Khối thi đua", "Khối trưởng", "Số thành viên", "Đã ký giao ước"],
-      rows: blocs.map(({ bloc, pledged }) => [bloc.name, names.get(bloc.leader) ?? "", bloc.members.length, pledged]),
+      columns: ["Khối thi đua", "Khối trưởng", "Số thành viên", ...(hasPledges ? ["Giao ước đã ghi nhận"] : [])],
+      rows: blocs.map(({ bloc, pledged }) => [
+        bloc.name,
+        names.get(bloc.leader) ?? "",
+        bloc.members.length,
+        ...(hasPledges ? [pledged] : []),
+      ]),
     }),
     withTotals(buildProposalTable(records)),
     {
@@ -46,7 +52,7 @@ function buildProposalTable(records: ProvinceRecords): WordTable {
       "Đã trình",
       "Được tặng",
       "Không được tặng",
-      "Chờ trả lời",
+      records.period.part === "year" ? "Chờ trả lời" : "Chưa có trả lời trong kỳ",
       ...(hasNotes ? ["Ghi chú"] : []),
     ],
     rows: results.map(({ award, proposed, granted, refused, unanswered }, index) => [

@@ -85,6 +85,17 @@ export function answerForm(
   });
 }
 
+/** Its value lists the entries that the page offered, so that a repeated form means the same names. */
+export const tickAllField = "grantedAll";
+
+/** Ticks as granted every name that the box for all stands for, except those that are ticked as refused. */
+export function expandTickAll(posted: URLSearchParams): URLSearchParams {
+  const ticked = new Set([...posted.getAll("granted"), ...posted.getAll("refused")]);
+  const offered = new Set(posted.get(tickAllField)?.split(" "));
+  const added = [...offered.difference(ticked)].map((key): [string, string] => ["granted", key]);
+  return new URLSearchParams([...[...posted].filter(([name]) => name !== tickAllField), ...added]);
+}
+
 /** Either list of names may be empty, so nothing ticked is no error. */
 function optionalCheckboxes(
   language: Language,

@@ -51,6 +51,8 @@ export const answerMessages = defineMessages({
     numberTaken: "Văn bản mang số này đã được ghi nhận cho tờ trình với một ngày khác. Xin xem lại số và ngày",
     date: "Ngày của văn bản",
     issuer: "Cơ quan hoặc người ban hành",
+    tickAll: (count: number) => `Cả ${count} tên dưới đây đều được khen thưởng`,
+    tickAllHint: "Không cần đánh dấu từng tên. Tên nào được đánh dấu ở mục “Không được khen thưởng” thì được trừ ra.",
     granted: "Được khen thưởng",
     grantedHint:
       "Tên không được đánh dấu vẫn chờ văn bản khác. Nếu văn bản có tên ngoài tờ trình, xin khai ở trang “Khen thưởng trước đây” của đơn vị đó.",
@@ -130,6 +132,8 @@ export const answerMessages = defineMessages({
     numberTaken: "A document with this number is already recorded for this submission, with another date",
     date: "Date of the document",
     issuer: "Issued by",
+    tickAll: (count) => `All ${count} names below were granted their award`,
+    tickAllHint: "You need not tick each name. Any that you tick under “Not granted” are left out.",
     granted: "Granted",
     grantedHint:
       "Unticked names wait for another document. Enter a name that is not in the submission on its unit’s page of earlier awards.",

@@ -16,7 +16,7 @@ import { loadUploadStatus } from "../../documents/pending/pending-uploads.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
 import { listEmployerIds, submissionSlots, uploadsOfPart } from "../province-submission.rules.ts";
 import type { SenderRequest, SenderSeat, SubmissionWithFiles } from "../sender.ts";
-import { answerForm, hasSameNumberAndCode, listOutcomes, type Outcome } from "./answer-form.rules.ts";
+import { answerForm, expandTickAll, hasSameNumberAndCode, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./apply-answer.ts";
 import type { RemainingProps } from "./remaining.page.tsx";
@@ -87,7 +87,7 @@ async function recordAnswer(
   const path = pagePathname(request.pageContext);
   const messages = answerMessages[language];
 
-  const form = defineAnswerForm(deps, language, settled).parse(request.form, undefined, {
+  const form = defineAnswerForm(deps, language, settled).parse(expandTickAll(request.form), undefined, {
     issuer: submission.addressee,
   });
   if (!form.values) return showSettled(deps, request, settled, { form }, form.status);

@@ -1,6 +1,6 @@
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
-import { CsrfField } from "#functions/platform/components/forms/field.tsx";
+import { CheckboxField, CsrfField } from "#functions/platform/components/forms/field.tsx";
 import type { PresignedUploadForm } from "#functions/platform/components/forms/upload-form.tsx";
 import { PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -31,7 +31,7 @@ import {
   Uploads,
 } from "../submission.page.tsx";
 import { UnsignedMinutes, type UnsignedMinutesProps } from "../unsigned-minutes.page.tsx";
-import { type answerForm, entryKey, otherAwardField } from "./answer-form.rules.ts";
+import { type answerForm, entryKey, otherAwardField, tickAllField } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 import { RecordedAnswers } from "./recorded-answers.page.tsx";
 import { RemainingNotice, type RemainingProps } from "./remaining.page.tsx";
@@ -189,7 +189,8 @@ function AnswerForm(props: Props & AnswerFormProps & { readonly scanErrors: Retu
   const answered = new Set(answers.flatMap(({ outcomes }) => outcomes.map(({ entry }) => entry)));
   const keys = submission.entries.map(entryKey);
   const omit = keys.filter((_, index) => answered.has(index));
-  const awardFields = keys.filter((_, index) => !answered.has(index)).map(otherAwardField);
+  const offered = keys.filter((_, index) => !answered.has(index));
+  const awardFields = offered.map(otherAwardField);
 
   return (
     <>
@@ -204,6 +205,14 @@ function AnswerForm(props: Props & AnswerFormProps & { readonly scanErrors: Retu
       <h2>{messages.facts}</h2>
       <Form form={form} draftChoices>
         <FormFields form={form} names={["number", "date", "issuer"]} />
+        {offered.length > 1 && (
+          <CheckboxField
+            name={tickAllField}
+            value={offered.join(" ")}
+            label={messages.tickAll(offered.length)}
+            hint={messages.tickAllHint}
+          />
+        )}
         <FormField form={form} name="granted" omit={omit} />
         <details open={awardFields.some((name) => form.input.get(name))}>
           <summary>{messages.otherAward}</summary>

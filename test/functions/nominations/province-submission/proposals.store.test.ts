@@ -66,6 +66,32 @@ it("lets the desk propose a State award, and lists the answer in its period", as
   expect(await listUntil("2022-10-10")).toMatchObject([{ outcomes: [{ granted: { award: "LABOUR_ORDER_3" } }] }]);
 });
 
+it("grants all names with one box, except those that are ticked as refused, and only once", async () => {
+  const ids = [1, 2, 3].map((number) => anId("n", number));
+  for (const [index, one] of ids.entries()) await deps.saveAtDispatch({ id: one, nominee: aTeam(index + 1) });
+  const { allianceId, seasonId } = (await deps.nominations.find(ids[0]!))!;
+  const heading = { number: "1", date: "10/10/2022", signer: "Trần Bình", signsAs: "own", addressee };
+  const listed = ids.map((one): [string, string] => ["listed", one]);
+  const query = `?alliance=${allianceId}&season=${seasonId}&kind=proposal`;
+  const drawn = await deps.request("lan", query, { fields: [...Object.entries(heading), ...listed] });
+  const id = drawn.headers!["location"]!.split("/").at(-1)!;
+  await deps.uploadScan(id, "submission-letter");
+  await send("lan", id);
+  await deps.uploadScan(id, "evidence");
+  const [, grantedAll = ""] =
+    /name="grantedAll" value="([^"]+)"/u.exec(String((await deps.request("lan", id)).body)) ?? [];
+  const fields = { number: "614/QĐ", date: "10/10/2022", issuer: "Cơ quan mẫu", grantedAll, refused: ids[1]! };
+
+  await deps.request("lan", id, { fields });
+  expect(parsePage(await deps.request("lan", id, { fields })).status).toBe(303);
+  const outcomes = (await deps.submissions.listAnswers(id)).flatMap((answer) => answer.outcomes);
+  expect(outcomes.map(({ name, granted }) => `${name} ${granted !== undefined}`)).toEqual([
+    "Tổ 1 true",
+    "Tổ 2 false",
+    "Tổ 3 true",
+  ]);
+});
+
 it("does not send a dossier that was put on hold after the drawing", async () => {
   const listed = await deps.saveAtDispatch({ id: anId("n", 2) });
   const id = await deps.drawProposal("lan", listed, { number: "2", addressee });

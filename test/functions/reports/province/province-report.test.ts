@@ -91,7 +91,10 @@ const read = async (who: string, query: string) => listParagraphs(await download
 it("reports the year's blocs, pledges, proposals and grants", async () => {
   const text = await read("lan", "year=2022");
   expect(text).toContain(
-    "Năm 2022, Liên minh Hợp tác xã tỉnh Kon Tum tổ chức 02 khối thi đua với 16 đơn vị thành viên; 03 đơn vị đã ký giao ước thi đua.",
+    "Năm 2022, Liên minh Hợp tác xã tỉnh Kon Tum tổ chức 02 khối thi đua với 16 đơn vị thành viên.",
+  );
+  expect(text.join("|")).toMatch(
+    /đã ghi nhận 03 đơn vị thành viên ký giao ước thi đua năm 2022\.\|\[Viết tiếp: số đơn vị khác/u,
   );
   expect(text.filter((line) => /^- (Giấy|Bằng|Cờ)/u.test(line))).toEqual([
     "- Giấy khen của Liên minh Hợp tác xã tỉnh Kon Tum: đã tặng cho 02 cá nhân.",
@@ -102,7 +105,7 @@ it("reports the year's blocs, pledges, proposals and grants", async () => {
   expect(cells).toContain("Khối thi đua số 2|Liên minh HTX tỉnh Kon Tum|4|1|Cộng||16|3");
   expect(cells).toContain("tỉnh Kon Tum|2|1|0|0|01 trường hợp được tặng hình thức khác|Cộng|4|2|1|1");
   expect(cells).toMatch(/Vũ Văn Ân\|HTX mẫu 01.*An Thị Yến/u);
-  expect(cells).not.toMatch(/Ghi Nhầm|Hợp tác xã Việt Nam|LMHTXVN/iu);
+  expect(cells).not.toMatch(/Ghi Nhầm|LMHTXVN/iu);
 });
 
 it("does not count a dossier that had left its submission as refused", async () => {
@@ -127,15 +130,21 @@ it("does not count a dossier that had left its submission as refused", async () 
 });
 
 it("shows another province none of it", async () => {
-  expect((await read("binh", "year=2022")).join("|")).toMatch(/Gia Lai không chia khối.*chưa có đề nghị/u);
+  expect((await read("binh", "year=2022")).join("|")).not.toMatch(/Kon Tum|HTX mẫu/u);
   await expect(download("binh", "alliance=lm-kon-tum")).rejects.toThrow(NotFound);
 });
 
-it("refuses a year that is none", async () => {
-  await expect(download("lan", "year=22")).rejects.toThrow(InvalidInput);
+it.each(["year=2022", "year=2022&part=H1"])("claims nothing in %s of a province without records", async (query) => {
+  const text = await read("binh", query);
+  const body = text.slice(text.indexOf("II. Hoạt động của các khối thi đua"), text.indexOf("IV. Đánh giá chung"));
+  expect(body.map((line) => line.split(" ")[0])).toEqual(["II.", "[Viết", "III.", "[Viết"]);
 });
 
-it("stays within the read budget", async () => {
-  const { requests } = await meter.measure(() => download("lan", "year=2022"));
+it.each(["year=22", "year=2022&part=H3"])("refuses the period %s", async (query) => {
+  await expect(download("lan", query)).rejects.toThrow(InvalidInput);
+});
+
+it.each(["year=2022", "year=2022&part=H2"])("stays within the read budget in %s", async (query) => {
+  const { requests } = await meter.measure(() => download("lan", query));
   expect(requests).toBeLessThan(12);
 });

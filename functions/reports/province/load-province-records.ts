@@ -1,0 +1,87 @@
+import type { Deps } from "#functions/ports/deps.ts";
+import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
+import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { loadValidGrants } from "../grants/load-grants.ts";
+import type { AnsweredSubmission } from "../grants/outside-grant.rules.ts";
+import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "../results/period.rules.ts";
+import { isReported, type ProvinceRecords } from "./province-report.rules.ts";
+
+type RecordDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "registry" | "submissions">;
+
+export async function loadProvinceRecords(
+  deps: RecordDeps,
+  alliance: Organisation,
+  period: ResultsPeriod,
+): Promise<ProvinceRecords> {
+  const { year, part } = period;
+  // A sent paper stays with its issuer, also after a merger.
+  const issuerIds = [alliance.id, ...alliance.predecessors];
+  const [blocs, seasons, ownPapers, ...lists] = await Promise.all([
+    loadBlocsWithPledges(deps, alliance, { year }),
+    part === "year" ? loadRankedSeasons(deps, alliance, year) : [],
+    deps.submissions.listByAlliance(alliance.id),
+    ...issuerIds.map((id) =>
+      part === "year" ? deps.submissions.listSentForYear(id, year) : loadPapersOfHalf(deps, id, period),
+    ),
+  ]);
+
+  const sent = lists.flat();
+  const valid = await loadValidGrants(deps, sent);
+  const grants = valid.grants.filter(({ date }) => isReported(period, date));
+  const organisations = await deps.registry.findOrganisations([
+    ...blocs.map(({ bloc }) => bloc.leader),
+    ...seasons.flatMap(({ ranked }) => ranked.map(({ nominee }) => nominee.organisationId)),
+    ...grants.map(({ organisationId }) => organisationId),
+  ]);
+
+  const today = toLocalDate(deps.clock.now());
+  const issuerCode = findLatestIssuerCode(ownPapers, alliance.id);
+  const { voidedIds } = valid;
+  return { issuerCode, alliance, period, today, blocs, seasons, sent, grants, voidedIds, organisations };
+}
+
+/** Leaves out a winner that was withdrawn or refused afterwards, as the blocs' page does. */
+async function loadRankedSeasons(
+  { nominations, registry }: RecordDeps,
+  { id }: Organisation,
+  year: number,
+): Promise<ProvinceRecords["seasons"]> {
+  const seasons = (await registry.listSeasons(id)).filter((season) => season.year === year);
+  return Promise.all(
+    seasons.toReversed().map(async ({ id: seasonId, name }) => {
+      const ranked = (await nominations.listReported(seasonId)).flatMap(({ nominee, blocResult, ending }) =>
+        blocResult && (ending ?? "proposed") === "proposed" ? [{ nominee, ...blocResult }] : [],
+      );
+      return { name, ranked };
+    }),
+  );
+}
+
+/** Loads the papers that are dated or answered in a half-year, whatever year their awards are for. */
+async function loadPapersOfHalf(
+  { submissions }: RecordDeps,
+  allianceId: string,
+  period: ResultsPeriod,
+): Promise<AnsweredSubmission[]> {
+  const [papers, dated] = await Promise.all([
+    submissions.listByAlliance(allianceId),
+    submissions.listAnswersByDate(allianceId, firstDayOfPeriod(period), lastDayOfPeriod(period)),
+  ]);
+  const concerned = papers
+    .filter(({ kind, issue }) => kind !== undefined && issue !== undefined)
+    .filter(
+      (paper) =>
+        isReported(period, getStandingNumber(paper).date) || dated.some((answer) => answer.submissionId === paper.id),
+    );
+
+  // A correction can move an answer out of the half-year, but never before its paper.
+  const [earliest] = concerned.flatMap((paper) => [paper.date, getStandingNumber(paper).date]).toSorted();
+  const answers = earliest === undefined ? [] : await submissions.listAnswersByDate(allianceId, earliest, "9999-12-31");
+  return concerned.map((submission) => ({
+    submission,
+    answers: answers.filter(({ submissionId }) => submissionId === submission.id),
+  }));
+}
