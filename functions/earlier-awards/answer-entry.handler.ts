@@ -89,7 +89,7 @@ export function answerEntry(deps: AnswerDeps, request: AnswerRequest): Promise<R
     // The confirmation's checkbox carries the action, so an unticked form posts none.
     if (!form.has("action") && viewed.actions.includes("confirm")) {
       const confirmable = selectConfirmable(viewed.entry, viewed.lines);
-      const confirmation = confirmForm(pageContext.language, confirmable.length).parse(form);
+      const confirmation = confirmForm(pageContext.language, viewed.entry, confirmable.length).parse(form);
       return showAgain(request, viewed, { confirmation }, 422);
     }
 
@@ -249,13 +249,13 @@ async function listConfirmers(deps: AnswerDeps, scope: UnitScope, entry: Earlier
 
 /** Loads the people who entered and sent an entry. If they have left, their successors hear that it is lost. */
 async function listAuthors(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {
-  const { entered, sent = entered, source, corrects } = entry;
+  const { entered, sent = entered, source, corrects, listed } = entry;
   const mayOpen = (viewer: Viewer) => findEntrySeat(viewer, scope) !== undefined;
   const authors = await loadPeopleWho(deps, [entered.by.id, sent.by.id], mayOpen);
   if (authors.length > 0 || !isVoided(entry)) return authors;
-  // The office records a grantor's answer and its corrections, and a unit declares its own awards.
+  // The office records a grantor's answer, its corrections and its old register. A unit declares its own awards.
   const seat: Seat =
-    (source ?? corrects) && scope.allianceId !== undefined
+    (source ?? corrects ?? listed) && scope.allianceId !== undefined
       ? { role: "reviewer", organisationId: scope.allianceId }
       : { role: "officer", organisationId: scope.unit.id };
   return (await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()))).map(({ person }) => person);

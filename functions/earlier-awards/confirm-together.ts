@@ -23,7 +23,7 @@ const maxConfirmedAtOnce = 50;
 const budgetSeconds = 10;
 
 /**
- * Confirms the other waiting entries of an entry's answer or, for a correction of a whole paper, the same correction of
+ * Confirms the other waiting entries of an entry's answer or list or, for a correction of a whole paper, the same correction of
  * each other line. It skips duplicates and what the viewer may not confirm. Returns false if some are left for another
  * request.
  */

@@ -18,9 +18,9 @@ export type UnitScope = { readonly unit: Organisation; readonly allianceId: stri
 export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
   findViewerSeat(viewer, ["officer"], unit.id) ?? findAllianceManagerSeat(viewer, allianceId);
 
-/** An alliance does not oversee its own entries, except for a person's line on a paper that its office recorded. */
-export function isAllianceOwnEntry(unit: Organisation, { nomineeKind, source, corrects }: EarlierAward): boolean {
-  const isPersonsLine = nomineeKind === "individual" && (source ?? corrects) !== undefined;
+/** An alliance does not oversee its own entries, except for a person's line on a recorded paper or list. */
+export function isAllianceOwnEntry(unit: Organisation, { nomineeKind, source, corrects, listed }: EarlierAward): boolean {
+  const isPersonsLine = nomineeKind === "individual" && (source ?? corrects ?? listed) !== undefined;
   return unit.kind === "provincial-alliance" && !isPersonsLine;
 }
 
@@ -57,8 +57,8 @@ export type EntryAction = "send" | "confirm" | "refuse" | "withdraw";
 
 /** Lists what a viewer who can see an entry may do with it now. */
 export function listEntryActions(viewer: Judge, scope: UnitScope, entry: EarlierAward): readonly EntryAction[] {
-  // A unit could otherwise choose its own name and award.
-  if (entry.corrects && !findAllianceManagerSeat(viewer, scope.allianceId)) return [];
+  // A unit could otherwise choose its own name and award, or remove a row of the office's register.
+  if ((entry.corrects ?? entry.listed) && !findAllianceManagerSeat(viewer, scope.allianceId)) return [];
   switch (entry.state) {
     case "draft":
       return ["send", "withdraw"];
@@ -87,5 +87,10 @@ export const selectConfirmable = ({ corrects }: EarlierAward, lines: readonly Pa
   corrects ? [] : lines.filter(({ mayConfirm }) => mayConfirm);
 
 /** Names what waits for confirmation. One line stands for all that were recorded with it. */
-export const nameWaitingWork = ({ source, number, nominee }: EarlierAward): string =>
-  source ? `Các tên trong Quyết định số ${number}` : nominee;
+export function nameWaitingWork({ source, listed, number, nominee }: EarlierAward): string {
+  if (listed) return "Các tên trong sổ khen thưởng cũ";
+  return source ? `Các tên trong Quyết định số ${number}` : nominee;
+}
+
+export const hasSameFacts = (a: EarlierAward, b: EarlierAward): boolean =>
+  (["nominee", "namesake", "award", "year", "number", "date", "issuer"] as const).every((name) => a[name] === b[name]);

@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { listDeclaredAwards } from "#functions/nominations/eligibility/declared-awards.rules.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import type { FieldInput, ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import type { FieldInput } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
@@ -21,9 +21,9 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
 import { enterCorrection } from "./correction/enter-correction.ts";
-import { resolveAwardName } from "./earlier-award.rules.ts";
+import { hasSameFacts } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
-import { entryForm, parseDeclaredAward, toEntryInput, toNomineeKind } from "./entry-form.rules.ts";
+import { entryForm, parseDeclaredAward, toAwardFacts, toEntryInput } from "./entry-form.rules.ts";
 import { UnitEntriesPage } from "./entry-lists.page.tsx";
 import { findRecordedDuplicate, listUnitEntries, loadUnitAccess } from "./load-entries.ts";
 
@@ -71,7 +71,8 @@ async function serveEntryForm(deps: EnterAwardDeps, request: EnterAwardRequest):
     loadKnown: () => loadKnownNames(deps, unit, nominationId, entries),
     render: (state) => UnitEntriesPage({ unit, entries, nominationId, form: state, id }),
     save: (values) => {
-      const entry = buildDraftEntry(values, unit, { id, entered: { by: viewer.person, at } });
+      const entered = { by: viewer.person, at };
+      const entry: EarlierAward = { id, ...toAwardFacts(values, unit), files: [], state: "draft", entered, version: 0 };
       return saveEntry(deps, request, entry, entries, { unit, nominationId });
     },
   });
@@ -82,29 +83,6 @@ function parseEntryId(form: URLSearchParams): Id {
   if (id === undefined || parseIdKind(id) !== "earlier-award")
     throw new InvalidInput('Form field "id" is not the id of an earlier award');
   return id;
-}
-
-function buildDraftEntry(
-  values: ValuesOf<typeof entryForm>,
-  unit: Organisation,
-  { id, entered }: Pick<EarlierAward, "entered" | "id">,
-): EarlierAward {
-  return {
-    id,
-    organisationId: unit.id,
-    nomineeKind: toNomineeKind(values.who),
-    nominee: values.name ?? values.teamName ?? unit.name,
-    ...(values.namesake !== undefined && { namesake: values.namesake }),
-    award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
-    year: Number(values.year),
-    number: values.number,
-    date: values.date,
-    issuer: values.issuer,
-    files: [],
-    state: "draft",
-    entered,
-    version: 0,
-  };
 }
 
 /** Returns the next page, or the form's error if the award is already on record. A repeat saves nothing new. */
@@ -174,9 +152,6 @@ async function loadKnownNames(
   const listTexts = (field: string) => inputs.flatMap((input) => input[field] ?? []);
   return { name: listTexts("name"), teamName: listTexts("teamName"), namesake: listTexts("namesake") };
 }
-
-const hasSameFacts = (a: EarlierAward, b: EarlierAward): boolean =>
-  (["nominee", "namesake", "award", "year", "number", "date", "issuer"] as const).every((name) => a[name] === b[name]);
 
 export const handler = page({
   name: "enter-award",

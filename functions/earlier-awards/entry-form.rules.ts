@@ -1,6 +1,8 @@
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { decisionNumberPattern } from "#functions/nominations/eligibility/declared-awards.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
-import { defineForm, type FieldInput } from "#functions/platform/forms/form.rules.ts";
+import { defineForm, type FieldInput, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
@@ -77,7 +79,20 @@ export function entryForm(language: Language, unitName: string, today: LocalDate
   });
 }
 
-export const toNomineeKind = (who: Nominee["kind"] | "team"): Nominee["kind"] => (who === "team" ? "collective" : who);
+/** Converts the form's values to what an entry says about its award. */
+export const toAwardFacts = (values: ValuesOf<typeof entryForm>, unit: Organisation) => ({
+  organisationId: unit.id,
+  nomineeKind: toNomineeKind(values.who),
+  nominee: values.name ?? values.teamName ?? unit.name,
+  ...(values.namesake !== undefined && { namesake: values.namesake }),
+  award: values.otherAward === undefined ? values.award : resolveAwardName(values.otherAward),
+  year: Number(values.year),
+  number: values.number,
+  date: values.date,
+  issuer: values.issuer,
+});
+
+const toNomineeKind = (who: Nominee["kind"] | "team"): Nominee["kind"] => (who === "team" ? "collective" : who);
 
 function toAwardeeInput(kind: Nominee["kind"], name: string, unitNames: readonly string[]): FieldInput {
   if (kind === "individual") return { who: kind, name };
@@ -115,18 +130,24 @@ export function parseDeclaredAward(
   };
 }
 
+/** An entry from an old register is compared with that, and not with a scan. */
+export const getEntryMessages = (language: Language, { listed }: EarlierAward) => ({
+  ...earlierAwardMessages[language],
+  ...(listed && oldRegisterMessages[language].entry),
+});
+
 /** Defines the form for refusing an entry or withdrawing a confirmed one. */
 export const reasonForm = (language: Language) =>
   defineForm(language, {
     reason: field.prose({ label: earlierAwardMessages[language].reason, maxChars: 500, rows: 3 }),
   });
 
-/** `grantedCount` is how many awards of the entry's decision the viewer may confirm. */
-export const confirmForm = (language: Language, grantedCount = 0) =>
+/** `grantedCount` is how many awards of the entry's decision or list the viewer may confirm. */
+export const confirmForm = (language: Language, entry: EarlierAward, grantedCount = 0) =>
   defineForm(language, {
     together: field.when(
       grantedCount > 1,
       field.checkbox({ label: earlierAwardMessages[language].together(grantedCount) }),
     ),
-    action: field.consent({ label: earlierAwardMessages[language].compared, value: "confirm" }),
+    action: field.consent({ label: getEntryMessages(language, entry).compared, value: "confirm" }),
   });

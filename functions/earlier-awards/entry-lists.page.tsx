@@ -1,3 +1,4 @@
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
@@ -40,6 +41,9 @@ export function LineList({ lines }: { readonly lines: readonly PaperLine[] }) {
       {lines.map(({ entry, label }) => (
         <li>
           <a href={routes.earlierAward(entry.id)}>{label}:</a> {pastAwardTitle(entry, language)}
+          {/* Unlike the lines of one paper, the rows of a register differ in their years and decisions. */}
+          {entry.listed &&
+            ` (${entry.year}), ${entry.number}, ${formatShortDate(entry.date)}. ${oldRegisterMessages[language].place(entry.listed)}`}
         </li>
       ))}
     </ol>
@@ -71,7 +75,7 @@ function EntryTable(props: { readonly rows: readonly Row[]; readonly caption: st
           <div>
             {labelNominee({ name: entry.nominee, position: entry.namesake })}
             {unit && unit.name !== entry.nominee && <span class="facts">{unit.name}</span>}
-            {unit && entry.source && <span class="facts">{messages.withOthers}</span>}
+            {unit && (entry.source ?? entry.listed) && <span class="facts">{messages.withOthers}</span>}
           </div>
         ),
         state: <EntryStateTag entry={entry} />,
@@ -159,6 +163,11 @@ export function EntriesToConfirmPage({ units, waiting }: ToConfirmProps) {
       {waiting && (
         <p class="action">
           <a href={routes.registryOrganisations()}>{messages.otherUnits}</a>
+        </p>
+      )}
+      {waiting && (
+        <p class="action">
+          <a href={routes.oldAwards()}>{oldRegisterMessages[language].title}</a>
         </p>
       )}
     </Layout>

@@ -1,3 +1,4 @@
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 import { SummaryList, type SummaryRow } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -17,6 +18,7 @@ export function EntrySummary({ entry, unit }: Props) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const { fields } = messages;
+  const register = oldRegisterMessages[language];
 
   return (
     <SummaryList
@@ -28,6 +30,7 @@ export function EntrySummary({ entry, unit }: Props) {
         { label: fields.number, value: entry.number },
         { label: fields.date, value: formatShortDate(entry.date) },
         { label: fields.issuer, value: entry.issuer },
+        ...(entry.listed ? [{ label: register.entry.source, value: register.place(entry.listed) }] : []),
         ...listActRows(entry, language),
       ]}
     />

@@ -1,3 +1,4 @@
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { wasSentBefore } from "#functions/nominations/documents/pages/batches.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
@@ -18,7 +19,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { correctionMessages } from "./correction/correction.messages.ts";
 import { type EntryAction, type PaperLine, selectConfirmable } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
-import { confirmForm } from "./entry-form.rules.ts";
+import { confirmForm, getEntryMessages } from "./entry-form.rules.ts";
 import { LineList } from "./entry-lists.page.tsx";
 import { EntrySummary } from "./entry-summary.page.tsx";
 
@@ -31,6 +32,8 @@ export type EntryPageProps = {
   /** Set if the viewer may correct the line of the paper that it was recorded from. */
   readonly correctionPath?: string | undefined;
   readonly hasMoreToConfirm?: boolean;
+  /** The viewer manages the province whose old register it may be from. */
+  readonly mayOpenList?: boolean;
   /** The form for the reason of a refusal or a withdrawal. */
   readonly form: FormState;
   /** The form that confirms, if it was submitted unticked. */
@@ -81,7 +84,7 @@ export function EntryPage(props: EntryPageProps) {
   );
 }
 
-function OnwardLinks({ entry, unit, actions }: EntryPageProps) {
+function OnwardLinks({ entry, unit, actions, mayOpenList = false }: EntryPageProps) {
   const { language, viewer } = usePageContext();
   const messages = earlierAwardMessages[language];
   const unitPath = routes.unitEarlierAwards(unit.id);
@@ -94,6 +97,11 @@ function OnwardLinks({ entry, unit, actions }: EntryPageProps) {
       {offersCopy && (
         <p class="action">
           <a href={`${unitPath}?from=${entry.id}#add`}>{isVoided(entry) ? messages.again : messages.another}</a>
+        </p>
+      )}
+      {entry.listed && mayOpenList && (
+        <p class="action">
+          <a href={routes.oldAwardList(entry.listed.listId)}>{oldRegisterMessages[language].entry.list}</a>
         </p>
       )}
       <p class="action">
@@ -114,7 +122,7 @@ function LinesLeft({ entry, lines }: EntryPageProps) {
   const { left, leftWhy } = correctionMessages[language];
   if (isOpenEntry(entry) || lines.length === 0) return null;
   return (
-    <Notice kind="warning" title={(entry.corrects ? left : earlierAwardMessages[language].stillWaiting)(lines.length)}>
+    <Notice kind="warning" title={(entry.corrects ? left : getEntryMessages(language, entry).stillWaiting)(lines.length)}>
       {entry.corrects && <p>{leftWhy}</p>}
       <LineList lines={lines} />
     </Notice>
@@ -191,7 +199,7 @@ function RefusedFile({ files }: Pick<EarlierAward, "files">) {
 function Actions(props: EntryPageProps) {
   const { language } = usePageContext();
   const { entry, actions, form } = props;
-  const messages = earlierAwardMessages[language];
+  const messages = getEntryMessages(language, entry);
   const { refuseLine, refuseHint } = correctionMessages[language];
   const labels = { ...messages, ...(entry.source && { refuse: refuseLine }) };
 
@@ -232,10 +240,10 @@ function Actions(props: EntryPageProps) {
 
 function Confirmation({ entry, lines, confirmation }: EntryPageProps) {
   const { language } = usePageContext();
-  const messages = earlierAwardMessages[language];
+  const messages = getEntryMessages(language, entry);
   const together = selectConfirmable(entry, lines);
   const forOthers = entry.corrects ? [] : lines.filter(({ mayConfirm }) => !mayConfirm);
-  const form = confirmation ?? confirmForm(language, together.length).blank({ together: "yes" });
+  const form = confirmation ?? confirmForm(language, entry, together.length).blank({ together: "yes" });
 
   return (
     <Form form={form}>

@@ -1,3 +1,5 @@
+import { chooseFirstInLine } from "#schemas/earlier-awards/award-list.rules.ts";
+import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -14,11 +16,15 @@ import { loadUnitScopes } from "./load-entries.ts";
 
 type LineDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissions">;
 
-/** Loads the entries that still wait of the answer that an entry was recorded with, in its order. */
+/** Loads the entries that still wait of the answer or list that an entry was recorded with, in its order. */
 export async function loadWaitingTogether(
   { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
-  { source }: EarlierAward,
+  { source, listed }: EarlierAward,
 ): Promise<EarlierAward[]> {
+  if (listed) {
+    const list = await earlierAwards.findList(listed.listId);
+    return list ? (await loadListedEntries({ earlierAwards }, list)).filter(({ state }) => state === "waiting") : [];
+  }
   if (!source) return [];
   const [submission, answer] = await Promise.all([
     submissions.find(source.submissionId),
@@ -29,14 +35,25 @@ export async function loadWaitingTogether(
   return grants.flatMap(({ id }) => found.get(id) ?? []).filter(({ state }) => state === "waiting");
 }
 
-/** If an entry stands for its answer in the list of waiting work, returns the one that takes over. */
+/** Loads the entries of a list that are written so far, in its order. */
+export async function loadListedEntries({ earlierAwards }: Pick<Deps, "earlierAwards">, { entries }: AwardList): Promise<EarlierAward[]> {
+  const found = new Map((await earlierAwards.findMany(entries)).map((one) => [one.id, one]));
+  return entries.flatMap(({ id }) => found.get(id) ?? []);
+}
+
+/** If an entry stands for its answer or list in the list of waiting work, returns the one that takes over. */
 export async function findNextInLine(
   deps: Pick<Deps, "earlierAwards" | "submissions">,
   entry: EarlierAward,
 ): Promise<EarlierAward | undefined> {
-  if (entry.state !== "waiting" || !entry.source?.isFirst) return undefined;
-  const next = (await loadWaitingTogether(deps, entry)).find(({ id }) => id !== entry.id);
-  return next && { ...next, source: entry.source };
+  const { source, listed } = entry;
+  if (entry.state !== "waiting" || !(source ?? listed)?.isFirst) return undefined;
+  const others = (await loadWaitingTogether(deps, entry)).filter(({ id }) => id !== entry.id);
+  if (!listed) return others[0] && { ...others[0], source };
+
+  const list = await deps.earlierAwards.findList(listed.listId);
+  const next = list && chooseFirstInLine(others, list);
+  return next?.listed && { ...next, listed: { ...next.listed, isFirst: true } };
 }
 
 type CorrectedLine = { readonly submissionId: Id; readonly line: number };

@@ -1,3 +1,4 @@
+import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
@@ -46,6 +47,7 @@ export async function showEntry(
     actions,
     correctionPath: await findCorrectionPath(deps, judge, scope, entry),
     lines: await loadPaperLines(deps, judge, scope, entry),
+    mayOpenList: findAllianceManagerSeat(viewer, scope.allianceId) !== undefined,
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
     form: reasonForm(pageContext.language).blank(),
     upload:

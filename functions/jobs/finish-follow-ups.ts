@@ -1,3 +1,4 @@
+import { finishAwardList } from "#functions/earlier-awards/old-register/finish-list.ts";
 import { finishPledgeExtension, finishPledgeOpening } from "#functions/campaigns/launch/invite-to-pledge.ts";
 import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
 import { finishVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
@@ -32,6 +33,7 @@ const finishers = {
   "reminded-voters": finishVoterReminder,
   "answered-request": finishRequestAnswers,
   "voided-grant": finishVoidedGrant,
+  "award-list": finishAwardList,
   "opened-pledges": finishPledgeOpening,
   "extended-pledges": finishPledgeExtension,
   "answered-proposal": finishProposalAnswer,

@@ -1,7 +1,7 @@
 import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
-import type { Table, UnreadableFile } from "#schemas/documents/table.ts";
+import type { NamedTable, Table, UnreadableFile } from "#schemas/documents/table.ts";
 import type { WordDocument } from "#schemas/documents/word-document.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";
 
@@ -31,6 +31,8 @@ export type TableSearch = {
   readonly helpSheets: readonly string[];
   /** Reading stops above this many visible rows. */
   readonly maxRows: number;
+  /** Also returns `sheets`, for a kind of table that may continue on other sheets. */
+  readonly readsAllSheets?: boolean;
 };
 
 /** The table of an uploaded file, with the names of the sheets that were not read. */
@@ -38,6 +40,8 @@ export type UploadedTable = Table & {
   readonly outcome: "read";
   readonly hiddenSheets: readonly string[];
   readonly otherSheets: readonly string[];
+  /** With `readsAllSheets`, a workbook's visible sheets that have cells, in their order. */
+  readonly sheets?: readonly NamedTable[];
 };
 
 /** Parses an uploaded spreadsheet or CSV file. */

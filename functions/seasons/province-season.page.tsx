@@ -1,3 +1,4 @@
+import { oldRegisterMessages } from "#functions/earlier-awards/old-register/old-register.messages.ts";
 import { SlowAnnouncementNote } from "#functions/campaigns/announcements/slow-announcement.page.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
@@ -85,6 +86,7 @@ export function ProvinceSeasonsPage(props: ListProps) {
           { href: `${routes.blocs()}?alliance=${alliance.id}`, title: blocMessages[language].link },
           { href: routes.campaigns(), title: uiMessages[language].nav.campaigns },
           { href: routes.submissions(), title: messages.submissions },
+          { href: `${routes.oldAwards()}?alliance=${alliance.id}`, title: oldRegisterMessages[language].title },
           ...listYearEndLinks(alliance.id, seasons, language),
           ...listHalfYearLinks(alliance.id, seasons, props.thisYear, language),
         ]}

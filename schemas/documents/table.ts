@@ -40,6 +40,9 @@ export type Table = {
   readonly delimited: boolean;
 };
 
+/** A sheet with the name on its tab. */
+export type NamedTable = Table & { readonly name: string };
+
 /** Something that the reader skipped, converted or doubts, which the uploader should check. */
 export const TableNote = z.object({
   kind: z.enum([
@@ -47,6 +50,7 @@ export const TableNote = z.object({
     "placeholders",
     "hidden-sheets",
     "other-sheets",
+    "sheets-without-header",
     "hidden-rows",
     "struck-rows",
     "struck-cells",

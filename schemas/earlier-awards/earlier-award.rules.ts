@@ -53,3 +53,6 @@ export const isOpenEntry = ({ state }: Pick<EarlierAward, "state">): boolean =>
 
 /** Whether an entry names an award that does not count yet. An open correction only repeats its line. */
 export const isUnconfirmedAward = (entry: EarlierAward): boolean => isOpenEntry(entry) && !entry.corrects;
+
+/** Returns the id of the answer or list with whose other entries an entry is confirmed. */
+export const findBatchId = ({ source, listed }: EarlierAward): string | undefined => source?.answerId ?? listed?.listId;

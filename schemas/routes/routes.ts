@@ -123,6 +123,8 @@ export const routes = {
   registryRequest: defineRoute("/registry/requests/{organisation}"),
   registryRole: defineRoute("/registry/roles/{organisation}/{role}"),
   registryRoleEnd: defineRoute("/registry/roles/{organisation}/{role}/end"),
+  oldAwards: defineRoute("/province/old-awards"),
+  oldAwardList: defineRoute("/province/old-awards/{id}"),
   provinceReport: defineRoute("/province/report.docx"),
   provinceSeasons: defineRoute("/province/seasons"),
   provinceSeason: defineRoute("/province/seasons/{season}"),

@@ -17,6 +17,8 @@ export const FollowUpKind = z.enum([
   "answered-request",
   // The id of a recorded grant that was refused or withdrawn.
   "voided-grant",
+  // The id of a list of old awards that was saved or withdrawn.
+  "award-list",
   // The id of a campaign year.
   "opened-pledges",
   "extended-pledges",

@@ -1,5 +1,5 @@
 import type { TableSearch, UploadedTable } from "#functions/ports/documents.ts";
-import type { Table, UnreadableFile } from "#schemas/documents/table.ts";
+import type { NamedTable, Table, UnreadableFile } from "#schemas/documents/table.ts";
 import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
@@ -20,7 +20,7 @@ const styleCost = 16;
  */
 export async function readWorkbook(
   bytes: Buffer,
-  { score, helpSheets }: TableSearch,
+  { score, helpSheets, readsAllSheets = false }: TableSearch,
   budget: TableBudget,
 ): Promise<UploadedTable | UnreadableFile> {
   const entries = readZipEntries(bytes, budget.zip);
@@ -36,12 +36,17 @@ export async function readWorkbook(
   };
 
   const candidates = listCandidateSheets(sheets, activeIndex, helpSheets);
+  const hiddenSheets = sheets.filter(({ hidden }) => hidden).map(({ name }) => name);
+  if (readsAllSheets) {
+    const inOrder = sheets.filter((sheet) => candidates.includes(sheet));
+    return { outcome: "read", ...(await readAllSheets(inOrder, context, budget)), hiddenSheets, otherSheets: [] };
+  }
+
   const best = await readBestSheet(candidates, score, context, budget);
 
   const otherSheets: string[] = [];
   for (const sheet of candidates)
     if (sheet !== best.sheet && (await hasCells(sheet.entry, budget))) otherSheets.push(sheet.name);
-  const hiddenSheets = sheets.filter(({ hidden }) => hidden).map(({ name }) => name);
   return { outcome: "read", ...best.table, hiddenSheets, otherSheets };
 }
 
@@ -56,6 +61,15 @@ function listCandidateSheets(
     .filter(({ hidden }) => !hidden)
     .filter(({ name }, index) => index === 0 || !helpSheets.includes(name.normalize("NFC")))
     .toSorted((one, other) => Number(other === active) - Number(one === active));
+}
+
+async function readAllSheets(entries: readonly SheetEntry[], context: WorkbookContext, budget: TableBudget) {
+  const tables: NamedTable[] = [];
+  for (const { name, entry } of entries) tables.push({ ...(await readSheet(entry, context, budget)), name });
+
+  const [first] = tables;
+  if (!first) throw new InvalidFile("damaged", "no-sheet");
+  return { ...first, sheets: tables.filter(({ rows }) => rows.length > 0) };
 }
 
 type ScoredSheet = { readonly sheet: SheetEntry; readonly table: Table; readonly score: number };

@@ -12,17 +12,17 @@ import { routes } from "#schemas/routes/routes.ts";
 const messages = {
   reminder: {
     subject: "Nhắc: cần xác nhận khen thưởng trước đây",
-    body: "Khai báo này vẫn chờ ông/bà đối chiếu với bản chụp quyết định.",
+    body: (proof: string) => `Khai báo này vẫn chờ ông/bà đối chiếu với ${proof}.`,
   },
   "take-over": {
     subject: "Cần xác nhận thay khen thưởng trước đây",
-    body: "Khai báo này đã quá hạn mà chưa được trả lời. Xin ông/bà đối chiếu với bản chụp quyết định và trả lời thay.",
+    body: (proof: string) => `Khai báo này đã quá hạn mà chưa được trả lời. Xin ông/bà đối chiếu với ${proof} và trả lời thay.`,
   },
   "passed-on": {
     subject: "Khai báo chậm, đã chuyển người khác xác nhận",
     // Without the body, the subject reads as if the author had been late.
     summary: "Khai báo khen thưởng trước đây chưa được trả lời đúng hạn, nên đã chuyển người khác xác nhận.",
-    body: "Khai báo của ông/bà chưa được trả lời đúng hạn, nên đã được chuyển cho người khác xác nhận thay. Ông/bà không cần làm gì thêm.",
+    body: () => "Khai báo của ông/bà chưa được trả lời đúng hạn, nên đã được chuyển cho người khác xác nhận thay. Ông/bà không cần làm gì thêm.",
   },
 };
 
@@ -46,7 +46,7 @@ export function earlierAwardReminderMail(
     kind: kind === "reminder" ? "earlier-award-asked" : "escalated",
     subject: `${topic}: ${nameWaitingWork(entry)}`,
     blocks: [
-      paragraph(body),
+      paragraph(body(entry.listed ? "sổ khen thưởng" : "bản chụp quyết định")),
       {
         kind: "button",
         label: "Đăng nhập và xem khai báo",

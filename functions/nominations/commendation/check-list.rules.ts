@@ -161,9 +161,13 @@ const wordStart = /(?<=^|[\s,;(–-])[\p{L}\d]/gu;
 const linkToUnit = /(?: (?:của|tại|thuộc))?[\s,;(–-]*$/u;
 
 /** Splits "Kế toán, HTX Nam Yang" before the longest ending that names a unit. */
-function splitPosition(text: string, findUnits: UnitFinder): Pick<ListRow, "position" | "unit"> | undefined {
+export function splitPosition(text: string, findUnits: UnitFinder): Pick<ListRow, "position" | "unit"> | undefined {
   if (text.length > 2 * maxNameChars) return undefined;
 
   const start = [...text.matchAll(wordStart)].find(({ index }) => findUnits(text.slice(index)).length > 0);
-  return start && { position: text.slice(0, start.index).replace(linkToUnit, ""), unit: text.slice(start.index) };
+  if (!start) return undefined;
+
+  const position = text.slice(0, start.index).replace(linkToUnit, "");
+  // "Liên hiệp HTX Nam Yang" is another unit than "HTX Nam Yang".
+  return /\b(?:lien hiep(?: cac)?|lh)$/u.test(normaliseUnitName(position)) ? undefined : { position, unit: text.slice(start.index) };
 }

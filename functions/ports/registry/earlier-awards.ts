@@ -1,3 +1,5 @@
+import type { AwardList, AwardListSummary } from "#schemas/earlier-awards/award-list.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
@@ -17,15 +19,23 @@ export type CorrectionEffects = {
   readonly paper: NumberChange | undefined;
 };
 
+/** Stores the lists in which provinces load their old registers. */
+export type AwardListStore = {
+  readonly findList: (id: Id) => Promise<AwardList | undefined>;
+  readonly listLists: (allianceId: string) => Promise<AwardListSummary[]>;
+  /** Saves a list's next version, with a follow-up if its entries lag behind it. Throws `StaleWrite` on a conflict. */
+  readonly saveList: (list: AwardList, mails?: readonly Mail[]) => Promise<void>;
+};
+
 /** Stores entered earlier awards. `Registry.listPastAwards` includes the confirmed ones. */
-export type EarlierAwardStore = {
+export type EarlierAwardStore = AwardListStore & {
   readonly find: (id: Id) => Promise<EarlierAward | undefined>;
   /** Leaves out the entries that do not exist. */
   readonly findMany: (entries: readonly Pick<EarlierAward, "id" | "organisationId">[]) => Promise<EarlierAward[]>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
   /**
    * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that wait with one
-   * answer, it lists only the first.
+   * answer or list, it lists only the first.
    */
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
   readonly listConfirmedPage: (cursor?: string) => Lagging<Page<EarlierAward>>;

@@ -1,10 +1,11 @@
+import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import { stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 import { isRegistrationNumber } from "../organisations/duplicate-unit.rules.ts";
 import { isEditableOrganisation } from "../organisations/organisation.rules.ts";
 import { hasOnlyName, readKindFromName } from "./office-list.rules.ts";
-import { parseSheetDate, type ReportError, type SheetRow } from "./read-sheet.rules.ts";
+import { type ReportError, type SheetRow } from "./read-sheet.rules.ts";
 import { nameKey, type SheetContext } from "./sheet-lookups.rules.ts";
 import { namesAllianceRole } from "./staff/staff-roles.rules.ts";
 

@@ -1,3 +1,4 @@
+import { parseMonthFirst, parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import type { ImportLine, RegistryImportCounts } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { unitFacts } from "#schemas/rules/registry/replaced-facts.rules.ts";
@@ -10,8 +11,6 @@ import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identif
 import { mergeRow } from "./merge-row.rules.ts";
 import { isOtherKind } from "./other-kinds.rules.ts";
 import {
-  parseMonthFirst,
-  parseSheetDate,
   type ReportError,
   type SheetRow,
   type InvalidSheetCell,

@@ -1,3 +1,4 @@
+import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import type { ImportLine } from "#schemas/registry/registry-sheet.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import {
@@ -11,7 +12,7 @@ import { isErasedAddress } from "#schemas/values/erased.ts";
 import { mayBeSameSpelling } from "#schemas/values/normalise-text.ts";
 import { withNewName } from "../organisations/organisation.rules.ts";
 import { readUnitPhone } from "./office-list.rules.ts";
-import { parseSheetDate, type SheetRow, splitCellList } from "./read-sheet.rules.ts";
+import { type SheetRow, splitCellList } from "./read-sheet.rules.ts";
 import type { RegistrySnapshot } from "./sheet-lookups.rules.ts";
 
 /**

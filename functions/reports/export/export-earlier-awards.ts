@@ -64,7 +64,7 @@ function buildEntries(row: EarlierAward | PastAward, unit: Organisation | undefi
   const { year, namesake, organisationId } = row;
   const { name, award: code, paper } = awardRowStanding(row);
   const isDeclared = "issuer" in row;
-  const source = messages.sources[isDeclared ? "declared" : "imported"];
+  const source = messages.sources[nameSource(row)];
   const state =
     isDeclared || row.revokedBy === undefined ? messages.grantStates.confirmed : messages.revokedBy(row.revokedBy);
 
@@ -95,4 +95,9 @@ function buildEntries(row: EarlierAward | PastAward, unit: Organisation | undefi
     source,
   };
   return [buildRow("earlierAwards", cells), buildWorkbookRow(exported), buildNameLine(exported)];
+}
+
+function nameSource(row: EarlierAward | PastAward): keyof typeof messages.sources {
+  if (!("issuer" in row)) return "imported";
+  return row.listed ? "listed" : "declared";
 }

@@ -3,7 +3,8 @@ import { readRowsByHeader, type TableReading, type TableSpec } from "#functions/
 import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Table } from "#schemas/documents/table.ts";
+import type { UploadedTable } from "#functions/ports/documents.ts";
+import type { Table, TableNote } from "#schemas/documents/table.ts";
 
 /** Room for titles, group headings, totals and numbered empty rows. */
 const maxOtherRows = 2_000;
@@ -23,6 +24,7 @@ export async function openUploadedTable(
   { readTable }: UploadDeps,
   readUpload: ParsedRequest["readUpload"],
   specs: readonly TableSpec<string>[],
+  { readsAllSheets = false } = {},
 ) {
   const upload = (await readUpload?.()) ?? { outcome: "none" as const };
   if (upload.outcome !== "read") return { outcome: upload.outcome };
@@ -31,6 +33,7 @@ export async function openUploadedTable(
     score: (table) => Math.max(...specs.map((spec) => scoreFit(table, spec))),
     helpSheets: specs.flatMap(({ helpSheets }) => helpSheets),
     maxRows: Math.max(...specs.map(({ maxRows }) => maxRows)) + maxOtherRows,
+    readsAllSheets,
   });
 }
 
@@ -44,11 +47,15 @@ export function readRecords<Column extends string>(table: OpenedTable, spec: Tab
   if (table.outcome !== "read") return { ...table, notes: [] };
 
   const reading = readRowsByHeader(table, spec);
-  const describeSheet = (text: string) => ({ at: "", text });
   const notes = [
-    ...buildNote("hidden-sheets", table.hiddenSheets.map(describeSheet)),
+    ...noteHiddenSheets(table),
     ...buildNote("other-sheets", table.otherSheets.map(describeSheet)),
     ...reading.notes,
   ];
   return { ...reading, notes };
 }
+
+const describeSheet = (text: string) => ({ at: "", text });
+
+export const noteHiddenSheets = ({ hiddenSheets }: UploadedTable): TableNote[] =>
+  buildNote("hidden-sheets", hiddenSheets.map(describeSheet));

@@ -1,3 +1,4 @@
+import { findBatchId } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { ListedWork, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import { listWork } from "../kinds.rules.ts";
@@ -68,20 +69,19 @@ async function loadWork(
         taskSources.findEarlierAward(unitId, id),
         registry.findOrganisation(unitId),
       ]);
+      const batchId = entry?.state === "waiting" ? undefined : entry && findBatchId(entry);
       const record =
-        entry?.source && entry.state !== "waiting"
-          ? await findNextOfAnswer(deps, entry.source.answerId)
-          : entry && unit && { entry, unit };
+        batchId === undefined ? entry && unit && { entry, unit } : await findNextOfBatch(deps, batchId);
       return record ? listWork(type, { ...record, allianceId }, now) : [];
     }
   }
 }
 
 /** One name at a time stands for a list, so the escalation passes to the name that waits now. */
-async function findNextOfAnswer({ registry, taskSources }: WorkDeps, answerId: string) {
+async function findNextOfBatch({ registry, taskSources }: WorkDeps, batchId: string) {
   // The same query as in `queryLists`, so that the request cache can answer it.
   const waiting = await taskSources.listEarlierAwards("waiting", maxRows.earlierAwards + 1);
-  const entry = waiting.find(({ source }) => source?.answerId === answerId);
+  const entry = waiting.find((one) => findBatchId(one) === batchId);
   const unit = entry && (await registry.findOrganisation(entry.organisationId));
   return entry && unit && { entry, unit };
 }

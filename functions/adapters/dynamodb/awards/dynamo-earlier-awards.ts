@@ -1,3 +1,4 @@
+import { createAwardListMethods } from "./dynamo-award-lists.ts";
 import type { EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -30,6 +31,7 @@ const eventKinds = {
 
 /** Creates the store of entered earlier awards. They are in none of the report sums. */
 export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwardStore => ({
+  ...createAwardListMethods(table, clock),
   find: async (id) => {
     const owner = await table.get(Owner, entryKeys.earlierAwardOwner(id));
     return owner && table.get(EarlierAward, entryKeys.earlierAward(owner.organisationId, id));
@@ -93,9 +95,9 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
 });
 
 async function buildWrites(table: WorkTable, entry: EarlierAward): Promise<TableWrite[]> {
-  const { id, organisationId, state, version, source, entered, sent = entered } = entry;
+  const { id, organisationId, state, version, source, listed, entered, sent = entered } = entry;
   // All provinces share the waiting queue, so a long list must not fill it.
-  const isQueued = state === "confirmed" || (state === "waiting" && source?.isFirst !== false);
+  const isQueued = state === "confirmed" || (state === "waiting" && (source ?? listed)?.isFirst !== false);
   const queue = isQueued && {
     queuePK: entryKeys.queueOfEarlierAwards(state),
     queueSK: `${sent.at}#${id}`,

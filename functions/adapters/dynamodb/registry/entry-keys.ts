@@ -8,6 +8,8 @@ export const entryKeys = {
     SK: `AWARD-ENTRY#${id}`,
   }),
   earlierAwardOwner: (id: string): ItemKey => ({ PK: `AWARD-ENTRY#${id}`, SK: "OWNER" }),
+  awardList: (id: string): ItemKey => ({ PK: `AWARD-LIST#${id}`, SK: "LIST" }),
+  awardListSummary: (allianceId: string, id: string): ItemKey => ({ PK: `AWARD-LISTS#${allianceId}`, SK: `LIST#${id}` }),
   /** The partition of the index `byQueue`. */
   queueOfEarlierAwards: (state: string): string => `AWARD-ENTRIES#${state}`,
   /** One partition for all, since there are few. */

@@ -9,6 +9,7 @@ import type { ProblemCell } from "./problem-cells.ts";
 export type TableLayout<Column extends string> = {
   readonly spec: HeaderSpec<Column> & {
     readonly key: Column;
+    readonly sharesMergedKey?: true;
     readonly details: readonly Column[];
     readonly otherDetails?: readonly Column[];
   };

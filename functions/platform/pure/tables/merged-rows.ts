@@ -16,7 +16,7 @@ type MergeLayout = {
   readonly headerEnd: number;
   /** The sheet columns of each known column. */
   readonly columns: readonly (readonly number[])[];
-  /** The sheet column that names a record. */
+  /** The sheet column that names a record, or -1 if no rows are joined. */
   readonly keyIndex: number;
   readonly serialIndex: number;
 };

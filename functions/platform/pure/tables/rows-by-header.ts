@@ -17,6 +17,8 @@ import { buildNote } from "./table-notes.ts";
 export type TableSpec<Column extends string> = HeaderSpec<Column> & {
   /** The column that names a record. */
   readonly key: Column;
+  /** A name that is merged downwards belongs to one record in each of its rows, instead of joining them. */
+  readonly sharesMergedKey?: true;
   /** The caller checks these columns for damage, because only it knows which names are already stored. */
   readonly storedNameColumns?: readonly Column[];
   /** Columns that a record fills, and a group heading or a total does not. */

@@ -34,7 +34,8 @@ export function readBody<Column extends string>(table: Table, layout: TableLayou
   const serialIndex = header.labels.findIndex(isSerialLabel);
 
   const columns = [...header.indexes.values()];
-  const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex, serialIndex });
+  const joiningIndex = spec.sharesMergedKey ? -1 : keyIndex;
+  const resolved = resolveMergedRows(table, { headerEnd, columns, keyIndex: joiningIndex, serialIndex });
   const { body, notes: struckNotes } = dropStruckRows(table, resolved, keyIndexes);
 
   const repeated = findRepeatedHeaders(table, body, layout);

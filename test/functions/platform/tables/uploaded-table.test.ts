@@ -3,7 +3,7 @@
 import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
-import { parseSheetDate } from "#functions/registry/import/read-sheet.rules.ts";
+import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import { parseJsonFile } from "#infra/parse-json-file.ts";
 import { aSheet, editPart, uploadTable, writeSheets } from "./upload-table.ts";
 

@@ -1,0 +1,136 @@
+import type { UnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
+import { getAward, grantedAwardCodes, isAwardCode } from "#schemas/catalogue/awards.ts";
+import type { ListedAward, WrittenAward } from "#schemas/earlier-awards/award-list.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
+import { formatShortDate } from "#schemas/values/dates.ts";
+import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { resolveAwardName } from "../earlier-award.rules.ts";
+import { entryForm, toAwardFacts } from "../entry-form.rules.ts";
+import { oldRegisterMessages, unnamedIssuer } from "./old-register.messages.ts";
+import { type Awardee, readAwardee } from "./read-awardee.rules.ts";
+import { hasMonthFirstDate, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
+
+type Cause = keyof (typeof oldRegisterMessages)["vi"]["causes"];
+
+/** `other` records a wording as it stands, and `skip` leaves its rows out. */
+const wordingAnswers = [...grantedAwardCodes, "other", "skip"] as const;
+
+/** Asks which award a wording means. "Bằng khen" is asked once for each issuer, because it is another award for each. */
+export type WordingQuestion = {
+  readonly field: string;
+  readonly wording: string;
+  /** What the register says about the issuer. */
+  readonly context: string;
+  readonly rows: readonly WrittenAward[];
+  readonly answer: (typeof wordingAnswers)[number] | undefined;
+};
+
+export type LeftOutRow = { readonly row: WrittenAward; readonly cause: string; readonly href?: string | undefined };
+export type ValidRow = { readonly row: WrittenAward; readonly award: Omit<ListedAward, "id" | "row" | "sheet"> };
+
+type CheckContext = {
+  readonly findUnits: UnitFinder;
+  readonly answers: URLSearchParams;
+  readonly language: Language;
+  readonly today: LocalDate;
+  readonly sha256: (text: string) => string;
+};
+
+type ReadRow = {
+  readonly row: WrittenAward;
+  readonly awardee: Awardee;
+  readonly decision: WrittenDecision;
+  readonly wording: string;
+  readonly year: string;
+};
+
+/** Sorts a register's rows into valid ones, those that are left out, and those that wait for a question's answer. */
+export function checkRows(rows: readonly WrittenAward[], context: CheckContext) {
+  const { causes } = oldRegisterMessages[context.language];
+  const mayBeMonthFirst = hasMonthFirstDate(rows);
+  const leftOut: LeftOutRow[] = [];
+  const readable: ReadRow[] = [];
+  for (const row of rows) {
+    const read = readRow(row, context.findUnits, mayBeMonthFirst);
+    if (typeof read === "string") leftOut.push({ row, cause: causes[read] });
+    else readable.push(read);
+  }
+
+  const questions = listQuestions(readable, context);
+  const answers = new Map(questions.flatMap((question) => question.rows.map((row) => [row, question.answer] as const)));
+  const checked = readable.flatMap((read): (LeftOutRow | ValidRow)[] => {
+    const answer = answers.has(read.row) ? answers.get(read.row) : resolveAwardName(read.wording);
+    if (answer === undefined) return [];
+    return [answer === "skip" ? { row: read.row, cause: causes.skipped } : validateAsEntry(read, answer, context)];
+  });
+
+  return {
+    questions,
+    valid: checked.filter((one) => "award" in one),
+    leftOut: [...leftOut, ...checked.filter((one) => "cause" in one)],
+  };
+}
+
+const revocation = /(?<!\p{L})(?:thu hồi|h(?:ủy|uỷ) (?:bỏ|quyết định|qđ)|(?:đã|bị) h(?:ủy|uỷ)|không được (?:khen|tặng|duyệt))(?!\p{L})/iu;
+const yearInWording = /[\s,(–-]*(?:năm )?(?<![\d/-])((?:19|20)\d\d)\)?$/iu;
+const periodInWording = /\d{4} ?[-–] ?\d{4}\)?$/u;
+const yearCell = /^(?:năm:? ?)?(\d)[., ]?(\d{3})(?:[.,]00?)?$/iu;
+
+function readRow(row: WrittenAward, findUnits: UnitFinder, mayBeMonthFirst: boolean): ReadRow | Cause {
+  if (revocation.test(`${row.award}; ${row.remarks}`.normalize("NFC"))) return "revoked";
+  const awardee = readAwardee(row, findUnits);
+  if (typeof awardee === "string") return awardee;
+
+  const awardYear = periodInWording.test(row.award) ? undefined : yearInWording.exec(row.award)?.[1];
+  const wording = awardYear === undefined ? row.award : row.award.replace(yearInWording, "");
+  if (!/\p{L}{2}/u.test(wording)) return "no-award";
+
+  const decision = readDecision(row, mayBeMonthFirst);
+  if (typeof decision === "string") return decision;
+
+  const year = row.year === "" ? awardYear : row.year.replace(yearCell, "$1$2");
+  if (year === undefined) return "no-year";
+  return awardYear === undefined || awardYear === year ? { row, awardee, decision, wording, year } : "two-years";
+}
+
+/** Only an award's full name needs no question. */
+function listQuestions(rows: readonly ReadRow[], { answers, sha256 }: CheckContext): WordingQuestion[] {
+  const toKey = (text: string) => normaliseForSearch(text).replaceAll(/[^\p{L}\p{N}]/gu, "");
+  const asked = rows.filter(({ wording }) => !isAwardCode(resolveAwardName(wording)) || isAwardCode(wording));
+  const groups = Map.groupBy(asked, (read) => `${toKey(read.wording)} ${toKey(describeIssuer(read))}`);
+
+  return [...groups].flatMap(([key, group]) =>
+    group.slice(0, 1).map((first) => {
+      const field = `wording-${sha256(key).slice(0, 12)}`;
+      const answer = wordingAnswers.find((one) => one === answers.get(field));
+      return { field, wording: first.wording, context: describeIssuer(first), rows: group.map(({ row }) => row), answer };
+    }),
+  );
+}
+
+/** A bare "QĐ" names no issuer, which a heading above the row may do instead. */
+function describeIssuer({ decision: { code, issuer }, row }: ReadRow): string {
+  const isNamed = issuer !== "" || !/^(?:q[đd])?$/iu.test(code);
+  return [issuer, code, isNamed ? "" : row.headings].filter((part) => part !== "").join(", ");
+}
+
+/** A row must pass the form for a single entry, so that both follow the same rules. */
+function validateAsEntry(read: ReadRow, award: string, { language, today }: CheckContext): LeftOutRow | ValidRow {
+  const { row, awardee, decision, wording, year } = read;
+  const { who, name, unit } = awardee;
+  const awardName = isAwardCode(award) ? getAward(award).name.vi : wording;
+  const { values, errors } = entryForm(language, unit.name, today).parse(
+    new URLSearchParams({
+      who,
+      name,
+      teamName: name,
+      award,
+      otherAward: wording,
+      year,
+      number: decision.number,
+      date: formatShortDate(decision.date),
+      issuer: decision.issuer || (/ của (.+)$/u.exec(awardName)?.[1] ?? unnamedIssuer),
+    }),
+  );
+  return values ? { row, award: toAwardFacts(values, unit) } : { row, cause: errors.map(({ message }) => message).join(". ") };
+}

@@ -1,0 +1,118 @@
+import { DataTable } from "#functions/platform/components/data-table.tsx";
+import { TableNotes } from "#functions/platform/components/documents/spreadsheet.tsx";
+import { Button } from "#functions/platform/components/forms/button.tsx";
+import { CsrfField, ErrorSummary, type FieldError, SelectField } from "#functions/platform/components/forms/field.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { getAward, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
+import type { AwardList, ReadRegister } from "#schemas/earlier-awards/award-list.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import type { LeftOutRow, WordingQuestion } from "./check-rows.rules.ts";
+import { ListedAwards } from "./listed-awards.page.tsx";
+import { oldRegisterMessages } from "./old-register.messages.ts";
+import { uploadPath } from "./upload-register.page.tsx";
+
+type Props = {
+  readonly alliance: Organisation;
+  readonly register: ReadRegister;
+  readonly list: AwardList;
+  readonly units: readonly Organisation[];
+  readonly questions: readonly WordingQuestion[];
+  readonly leftOut: readonly LeftOutRow[];
+  /** The user asked to save, but the list is no longer the one that she saw. */
+  readonly hasChanged: boolean;
+  /** The questions were shown before. */
+  readonly marksUnanswered: boolean;
+};
+
+/** Asks about each wording, and then shows what would be recorded. Both steps list the rows that are left out. */
+export function PreviewPage({ alliance, register, list, units, questions, leftOut, hasChanged, marksUnanswered }: Props) {
+  const { language } = usePageContext();
+  const messages = oldRegisterMessages[language];
+  const open = questions.filter(({ answer }) => answer === undefined);
+  const errors = marksUnanswered ? open.map(({ field, wording }) => ({ field, message: messages.unanswered(wording) })) : [];
+  const isReady = open.length === 0 && list.count > 0;
+  const unitNames = new Map(units.map(({ id, name }) => [id, name]));
+
+  return (
+    <Layout title={messages.previewTitle} width="board">
+      <ErrorSummary errors={errors} />
+      {hasChanged && <Notice kind="warning" title={messages.changed} />}
+      <PageHead title={messages.previewTitle} caption={alliance.name} lead={messages.previewLead(register.rows.length)} />
+      <TableNotes notes={register.notes} />
+      <LeftOutRows rows={leftOut} />
+      <form method="post" enctype="multipart/form-data" action={uploadPath(alliance)}>
+        <CsrfField />
+        <input type="hidden" name="register" value={JSON.stringify(register)} />
+        <Questions questions={questions} errors={errors} />
+        {isReady && (
+          <ListedAwards
+            caption={messages.ready(list.count)}
+            rows={list.pending.map((award) => ({ award, unitName: unitNames.get(award.organisationId) }))}
+          />
+        )}
+        {open.length === 0 && <p>{isReady ? messages.needsAnother : messages.nothingNew}</p>}
+        <div class="acts">
+          {isReady && (
+            <Button name="seen" value={list.digest}>
+              {messages.save}
+            </Button>
+          )}
+          {questions.length > 0 && <Button kind={open.length > 0 ? "primary" : "secondary"}>{messages.preview}</Button>}
+          <a href={uploadPath(alliance)}>{messages.otherFile}</a>
+        </div>
+      </form>
+    </Layout>
+  );
+}
+
+function LeftOutRows({ rows }: { readonly rows: readonly LeftOutRow[] }) {
+  const messages = oldRegisterMessages[usePageContext().language];
+  if (rows.length === 0) return null;
+  return (
+    <section aria-labelledby="left-out">
+      <h2 id="left-out">{messages.leftOut(rows.length)}</h2>
+      <DataTable
+        caption={messages.leftOutNext}
+        columns={[
+          { key: "place", title: messages.placeTitle },
+          { key: "written", title: messages.written, onPhone: "own-line" },
+          { key: "cause", title: messages.cause, onPhone: "own-line" },
+        ]}
+        rows={rows.map(({ row, cause, href }) => ({
+          place: messages.place(row),
+          written: [row.name, row.position, row.unit, row.award, row.year, row.number, row.date].filter(Boolean).join(" · "),
+          cause: href === undefined ? cause : <a href={href}>{cause}</a>,
+        }))}
+      />
+    </section>
+  );
+}
+
+function Questions({ questions, errors }: Pick<Props, "questions"> & { readonly errors: readonly FieldError[] }) {
+  const { language } = usePageContext();
+  const messages = oldRegisterMessages[language];
+  if (questions.length === 0) return null;
+  const options = [
+    { value: "", label: messages.choose },
+    ...grantedAwardCodes.map((value) => ({ value, label: getAward(value).name[language] })),
+    { value: "other", label: messages.asWritten },
+    { value: "skip", label: messages.skip },
+  ];
+  return (
+    <section aria-labelledby="wordings">
+      <h2 id="wordings">{messages.wordings}</h2>
+      {questions.map(({ field, wording, context, rows, answer }) => (
+        <SelectField
+          name={field}
+          label={context === "" ? `“${wording}”` : `“${wording}” (${context})`}
+          hint={messages.wordingRows(rows.length, rows.slice(0, 3).map(messages.place).join("; "))}
+          options={options}
+          value={answer ?? ""}
+          errors={errors}
+        />
+      ))}
+    </section>
+  );
+}

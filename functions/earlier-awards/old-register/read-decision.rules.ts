@@ -1,0 +1,52 @@
+import { parseMonthFirst, parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
+import type { WrittenAward } from "#schemas/earlier-awards/award-list.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+
+export type DecisionProblem = "date" | "date-order" | "no-date" | "no-number" | "number" | "two-dates";
+
+/** `code` is the end of the number, such as `QĐ-UBND`. It and `issuer` are empty if the row has none. */
+export type WrittenDecision = {
+  readonly number: string;
+  readonly code: string;
+  readonly date: LocalDate;
+  readonly issuer: string;
+};
+
+type DecisionCells = Pick<WrittenAward, "date" | "issuer" | "number">;
+
+const writtenDate =
+  /(?<![\d/])(?:\d{1,2} ?(?:[/.-]|tháng) ?\d{1,2} ?(?:[/.-]|năm) ?\d{4}|\d{4}-\d\d-\d\d)(?![\d/])/giu;
+const shortYearDate = /(?<![\d/])\d{1,2}[/.-]\d{1,2}(?:[/.-]\d{1,3})?(?![\d/])/u;
+const dateLead = /(?<!\p{L})(?:(?:ký|ban hành) )?ng[àa]y(?!\p{L}):?/giu;
+const numberLead = /^(?:(?:quyết định|quyet dinh|q[đd]|số|so)(?!\p{L})[\s.:]*)+/iu;
+const punctuationAtEnds = /^[\s,;.:()–-]+|[\s,;.:()–-]+$/gu;
+const decisionNumber =
+  /^(?<number>\d{1,6}[a-z]?(?:\/\d{4})?(?:(?: ?\/ ?|[ -](?=Q[ĐD]))(?<code>\p{L}[\p{L}\d&]*(?:(?: ?[-–/] ?|\.)\p{L}[\p{L}\d&]*)*))?)(?:[\s,;()–-]+của (?<issuer>\D+))?$/iu;
+
+/** Lists the dates of a row as they are written. A cell for the date must hold nothing else. */
+const listDates = ({ number, date }: DecisionCells): string[] => [
+  ...(number.match(writtenDate) ?? []),
+  ...(date === "" ? [] : [date.replace(dateLead, "").replaceAll(punctuationAtEnds, "")]),
+];
+
+/** One date such as 12/31/2023 makes 01/02/2024 in the same file ambiguous. */
+export const hasMonthFirstDate = (rows: readonly DecisionCells[]): boolean =>
+  rows.flatMap(listDates).some((text) => !parseSheetDate(text) && parseMonthFirst(text) !== undefined);
+
+/** Reads a decision from its own cells, or from one such as `QĐ số 04/QĐ-LM ngày 9/1/2024 của Liên minh tỉnh`. */
+export function readDecision(cells: DecisionCells, mayBeMonthFirst: boolean): WrittenDecision | DecisionProblem {
+  const written = listDates(cells);
+  const [date, another] = [...new Set(written.map((text) => parseSheetDate(text) ?? ""))];
+  if (date === "" || another === "") return "date";
+  if (another !== undefined) return "two-dates";
+  if (mayBeMonthFirst && written.some((text) => parseMonthFirst(text) !== undefined)) return "date-order";
+
+  const rest = cells.number.replaceAll(writtenDate, " ").replaceAll(dateLead, " ").replaceAll(/\s+/gu, " ");
+  const numberText = rest.replaceAll(punctuationAtEnds, "").replace(numberLead, "");
+  if (numberText === "") return "no-number";
+  if (date === undefined) return shortYearDate.test(numberText) ? "date" : "no-date";
+
+  const { number, code = "", issuer = "" } = decisionNumber.exec(numberText)?.groups ?? {};
+  if (number === undefined) return "number";
+  return { number: number.replaceAll(/ ?([-–/]) ?/gu, "$1"), code, date, issuer: cells.issuer || issuer };
+}

@@ -1,0 +1,116 @@
+import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
+import {
+  readRowsByHeader,
+  type SheetDataRow,
+  type TableReading,
+  type TableRefusal,
+  type TableSpec,
+} from "#functions/platform/pure/tables/rows-by-header.ts";
+import { readStoredDay } from "#functions/platform/pure/tables/sheet-dates.ts";
+import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
+import type { NamedTable, Table, TableNote } from "#schemas/documents/table.ts";
+import { maxListedAwards, maxWrittenChars, type WrittenAward } from "#schemas/earlier-awards/award-list.ts";
+import { Line } from "#schemas/primitives.ts";
+import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { collectivesTable, type RegisterColumn, registerTable } from "./register-table.rules.ts";
+import { isPeriodHeading, mapHeadingYears, readSheetYear, readStatedYear } from "./sheet-years.rules.ts";
+
+type RegisterRow = SheetDataRow<RegisterColumn>;
+
+/** The rows of all sheets, or why one of them is refused. `sheet` is empty if the file has only one. */
+export type RegisterReading = { readonly notes: readonly TableNote[] } & (
+  | { readonly rows: readonly WrittenAward[] }
+  | { readonly refusal: TableRefusal; readonly sheet: string }
+);
+
+/** Reads every sheet that has a register's header, because offices keep one for each year or kind of awardee. */
+export function readRegisterSheets(tables: readonly NamedTable[]): RegisterReading {
+  const sheets = tables.map((table) => ({ table, label: tables.length > 1 ? table.name : "", ...readSheet(table) }));
+  const skipped = sheets.filter(({ reading }) => reading.outcome === "empty" || reading.outcome === "no-heads");
+  const registers = sheets.filter((sheet) => !skipped.includes(sheet));
+
+  const refused = registers.length > 0 ? registers.find(({ reading }) => reading.outcome !== "read") : findNearest(sheets);
+  if (refused && refused.reading.outcome !== "read")
+    return { refusal: refused.reading, sheet: refused.label, notes: refused.reading.notes };
+
+  const rows = registers.flatMap(({ table, label, spec, reading }) =>
+    reading.outcome === "read" ? toWrittenAwards(table, spec, reading.rows).map((row) => ({ ...row, sheet: label })) : [],
+  );
+  if (rows.length === 0) return { refusal: { outcome: "empty" }, sheet: "", notes: [] };
+  if (rows.length > maxListedAwards) return { refusal: { outcome: "too-many" }, sheet: "", notes: [] };
+
+  const notes = [
+    ...buildNote("sheets-without-header", skipped.flatMap(({ label, reading }) => (reading.outcome === "no-heads" ? { at: "", text: label } : []))),
+    ...registers.flatMap(({ label, reading }) => reading.notes.map((note) => placeNote(note, label))),
+  ];
+  return { rows, notes };
+}
+
+/** Of sheets without any record, this one comes nearest to a register, so its refusal helps most. */
+function findNearest<Sheet extends { readonly reading: TableReading<RegisterColumn> }>(sheets: readonly Sheet[]) {
+  const countMissing = ({ reading }: Sheet) => (reading.outcome === "no-heads" ? reading.missing.length : 0);
+  return sheets.toSorted((one, other) => countMissing(one) - countMissing(other))[0];
+}
+
+const placeNote = (note: TableNote, sheet: string): TableNote =>
+  sheet === "" ? note : { ...note, examples: note.examples.map(({ at, text }) => ({ at: `${sheet}!${at}`, text })) };
+
+/** An unknown column that may hold people's names. Their awards would pass for their units'. */
+const mayHeadPeople = /\b(?:ten|ca nhan|doi tuong|nguoi (?!ky|dai dien)|ong|can bo|thanh vien)/u;
+
+function readSheet(table: Table): { readonly spec: TableSpec<RegisterColumn>; readonly reading: TableReading<RegisterColumn> } {
+  const mixed = { spec: registerTable, reading: readRowsByHeader(table, registerTable) };
+  if (mixed.reading.outcome !== "no-heads") return mixed;
+
+  const reading = readRowsByHeader(table, collectivesTable);
+  const mayListPeople = (row: RegisterRow) =>
+    row.text("position") !== "" ||
+    row.listUnread().some(({ heading }) => heading === "" || mayHeadPeople.test(normaliseForSearch(heading)));
+  const isOfCollectives = reading.outcome === "read" ? !reading.rows.some(mayListPeople) : reading.outcome !== "no-heads";
+  return isOfCollectives ? { spec: collectivesTable, reading } : mixed;
+}
+
+function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, read: readonly RegisterRow[]) {
+  const records = read.filter((row) => !isHeading(row));
+  const findYear = createYearFinder(table, spec, records);
+
+  return records.map((row): Omit<WrittenAward, "sheet"> => {
+    const text = (column: RegisterColumn) => cut(Line.parse(row.text(column)));
+    const headings = [table.name, ...row.groups.map((group) => group.text)];
+    return {
+      row: row.number,
+      // A line break may be all that parts a name from its post.
+      name: cut(row.text("name")),
+      unit: text("unit"),
+      position: text("position"),
+      award: text("award"),
+      year: cut(Line.parse(findYear(row) ?? "")),
+      number: text("number"),
+      date: readStoredDay(row.cell("date")) ?? text("date"),
+      issuer: text("issuer"),
+      headings: cut(headings.filter((heading) => heading !== "" && readStatedYear(heading) === undefined).join(", ")),
+      remarks: cut(row.listUnread().map((cell) => cell.text).join("; ")),
+    };
+  });
+}
+
+const cut = (text: string): string => text.slice(0, maxWrittenChars).toWellFormed();
+
+function isHeading({ text }: RegisterRow): boolean {
+  const filled = registerTable.columns.map((column) => text(column)).filter((cell) => cell !== "");
+  return filled.length === 1 && isPeriodHeading(filled.join(""));
+}
+
+/** Where rows give their own years, an empty cell is a gap: the heading above it may be the decision's year. */
+function createYearFinder(table: NamedTable, spec: TableSpec<RegisterColumn>, records: readonly RegisterRow[]) {
+  if (records.some(({ text }) => text("year") !== "")) return ({ text }: RegisterRow) => text("year");
+
+  const headerStart = findHeader(table, spec)?.rows[0]?.number ?? 0;
+  const titleRows = table.rows.filter(({ number, hidden }) => number < headerStart && !hidden);
+  const years = mapHeadingYears(
+    table.rows.filter(({ number }) => number > headerStart),
+    new Set(records.map(({ number }) => number)),
+    readSheetYear(table.name, titleRows),
+  );
+  return ({ number }: RegisterRow) => years.get(number);
+}

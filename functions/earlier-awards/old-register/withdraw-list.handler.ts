@@ -1,0 +1,103 @@
+import * as providers from "#functions/adapters/providers.ts";
+import { findSuccessorSeat } from "#functions/nominations/eligibility/load-lineages.ts";
+import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { audiences } from "#functions/platform/pure/audiences.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import { actorFromSeat, findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
+import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { serveForm } from "#functions/serving/serve-form.ts";
+import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
+import { Id } from "#schemas/primitives.ts";
+import type { PersonRole } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { listEntryActions } from "../earlier-award.rules.ts";
+import { reasonForm } from "../entry-form.rules.ts";
+import { loadUnitScopes } from "../load-entries.ts";
+import { loadListedEntries } from "../paper-lines.ts";
+import { listWithdrawnMail } from "./award-list.mails.ts";
+import { AwardListPage, type ListRow } from "./award-list.page.tsx";
+import { finishAwardList, requestBudgetSeconds } from "./finish-list.ts";
+
+const dependencies = [
+  providers.clock,
+  providers.earlierAwards,
+  providers.hasher,
+  providers.nominations,
+  providers.publicUrl,
+  providers.registry,
+];
+
+type ListDeps = DepsFrom<typeof dependencies>;
+type ListRequest = SignedInRequest<{ id: string }>;
+
+/** Shows a loaded list, and takes all of it back. A post to a list whose writes were cut off continues them. */
+export function withdrawList(deps: ListDeps, request: ListRequest): Promise<Reply> {
+  return retryOnConflict(async () => {
+    const { pageContext, method, form } = request;
+    const { list, seat } = await loadOwnList(deps, request);
+    const path = routes.oldAwardList(list.id);
+    if (method === "POST" && (list.state !== "loaded" || form.has("continue"))) {
+      await finishAwardList(deps, list.id, requestBudgetSeconds);
+      return seeOther(path);
+    }
+
+    const rows = await loadRows(deps, request, list);
+    return serveForm(request, {
+      form: reasonForm(pageContext.language),
+      render: (state) => AwardListPage({ list, rows, form: state }),
+      save: async ({ reason }, posted) => {
+        if (rows.some(({ isBarred }) => isBarred)) return htmlReply(pageContext, AwardListPage, { list, rows, form: posted }, 409);
+        await recordWithdrawal(deps, request, list, { seat, reason });
+        return path;
+      },
+    });
+  });
+}
+
+async function loadOwnList(deps: ListDeps, { viewer, params }: ListRequest) {
+  const { data: id } = Id.safeParse(params.id);
+  const list = id === undefined ? undefined : await deps.earlierAwards.findList(id);
+  const reviewerSeats = viewer.seats.filter(({ role }) => role === "reviewer");
+  const seat =
+    list && (findAllianceManagerSeat(viewer, list.allianceId) ?? (await findSuccessorSeat(deps, reviewerSeats, list.allianceId)));
+  if (!list || !seat) throw new NotFound("The viewer's alliance has no such list of awards");
+  return { list, seat };
+}
+
+/** Taking back a list must not remove a confirmed row that the viewer could not withdraw by itself. */
+async function loadRows(deps: ListDeps, { viewer }: ListRequest, list: AwardList): Promise<ListRow[]> {
+  const entries = await loadListedEntries(deps, list);
+  const [scopes, judge] = await Promise.all([loadUnitScopes(deps, entries), loadJudge(deps, viewer)]);
+  return entries.flatMap((entry) => {
+    const scope = scopes.get(entry.organisationId);
+    if (!scope) return [];
+    const actions = listEntryActions(judge, scope, entry);
+    const isBarred = entry.state === "confirmed" && !actions.includes("withdraw");
+    return { entry, unit: scope.unit, isBarred, mayConfirm: actions.includes("confirm") };
+  });
+}
+
+async function recordWithdrawal(
+  deps: ListDeps,
+  { viewer }: ListRequest,
+  list: AwardList,
+  { seat, reason }: { readonly seat: PersonRole; readonly reason: string },
+): Promise<void> {
+  const withdrawn = { by: viewer.person, at: deps.clock.now(), reason, actor: actorFromSeat(seat) };
+  const next = { ...list, state: "withdrawing", withdrawn } as const;
+  const authorIds = [list.entered.by.id].filter((id) => id !== viewer.person.id);
+  const authors = await loadPeopleWho(deps, authorIds, (one) => findAllianceManagerSeat(one, list.allianceId) !== undefined);
+
+  await deps.earlierAwards.saveList(next, authors.map((to) => listWithdrawnMail(next, to, deps.publicUrl)));
+  await finishAwardList(deps, list.id, requestBudgetSeconds);
+}
+
+export const handler = page({
+  name: "withdraw-list",
+  for: audiences.provinceManagers,
+  run: inject(dependencies, withdrawList),
+});

@@ -1,0 +1,31 @@
+import type { AwardList, ListedAward } from "./award-list.ts";
+import type { EarlierAward } from "./earlier-award.ts";
+
+/** Builds the waiting entry of a list's row. */
+export const toListedEntry = (
+  { id: listId, entered }: Pick<AwardList, "entered" | "id">,
+  { sheet, row, ...facts }: ListedAward,
+  { isFirst = false } = {},
+): EarlierAward => ({
+  ...facts,
+  files: [],
+  state: "waiting",
+  listed: { listId, sheet, row, isFirst },
+  entered,
+  version: 0,
+});
+
+export const toListedAward = (entry: EarlierAward): ListedAward => ({
+  ...entry,
+  sheet: entry.listed?.sheet ?? "",
+  row: entry.listed?.row ?? 0,
+});
+
+/**
+ * Chooses the row whose task stands for a list. The rows of the alliance and its staff come last, because its other
+ * reviewer may be unable to confirm them.
+ */
+export const chooseFirstInLine = <Row extends Pick<EarlierAward, "organisationId">>(
+  rows: readonly Row[],
+  { allianceId }: Pick<AwardList, "allianceId">,
+): Row | undefined => rows.find(({ organisationId }) => organisationId !== allianceId) ?? rows[0];

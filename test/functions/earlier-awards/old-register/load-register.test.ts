@@ -1,0 +1,250 @@
+// @module-tag premerge
+
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
+import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
+import { uploadRegister } from "#functions/earlier-awards/old-register/upload-register.handler.ts";
+import { withdrawList } from "#functions/earlier-awards/old-register/withdraw-list.handler.ts";
+import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
+import { finishFollowUps } from "#functions/jobs/finish-follow-ups.ts";
+import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadDataSubject } from "#functions/personal-data/load-data-subject.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { readEarlierAwards } from "#functions/reports/export/export-earlier-awards.ts";
+import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import {
+  type SubmissionFixture,
+  submissionFixture,
+} from "#test/functions/nominations/province-submission/submission-fixture.ts";
+import { secondReviewer, secondReviewerFile, visitProvince } from "#test/support/one-province.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+
+type Fields = Record<string, string>;
+type Page = ReturnType<typeof parsePage>;
+
+let deps: SubmissionFixture;
+let unitName: string;
+beforeEach(async () => {
+  const fixture = await submissionFixture();
+  deps = Object.assign(fixture, { awardRegister: dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work)) });
+  await deps.importRegistryFile(secondReviewerFile);
+  unitName = (await deps.registry.findOrganisation(unitId))!.name;
+});
+afterEach(() => deps.close());
+
+const [lan, mai, admin] = [signedInAs("lan"), secondReviewer, signedInAs("admin")];
+const unitId = "htx-po-ko";
+const reason = "Nạp nhầm sổ";
+const merit = "Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh";
+const three = ["Lê Văn An", "Lê Văn Ba", "Lê Văn Chín"];
+
+const aRow = (name: string, award = merit, unit = unitName) => `${name};${unit};${award};2020;12/QĐ-UBND ngày 18/01/2021`;
+const aFile = (rows = three.map((name) => aRow(name))) => ["Họ và tên;Đơn vị;Hình thức;Năm;Số QĐ", ...rows].join("\n");
+
+async function upload(file: string, who: Viewer = lan) {
+  const readUpload = () => Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() } as const);
+  return parsePage(await uploadRegister(deps, { ...visitProvince(who, { form: {} }), readUpload }));
+}
+
+const send = async (preview: Page, fields: Fields, who: Viewer = lan) =>
+  parsePage(await uploadRegister(deps, visitProvince(who, { form: { register: preview.hidden("register"), ...fields } })));
+const readSeen = (preview: Page) => preview.forms[0]!.querySelector("[name=seen]")!.getAttribute("value")!;
+const save = (preview: Page, fields: Fields = {}) => send(preview, { seen: readSeen(preview), ...fields });
+
+async function load(file = aFile()) {
+  const id = (await save(await upload(file))).location!.split("/").at(-1)!;
+  return { id, entryIds: (await deps.earlierAwards.findList(id))!.entries.map((entry) => entry.id) };
+}
+
+const act = (who: Viewer, id: string | undefined, action: string, fields: Fields = {}) =>
+  answerEntry(deps, visitProvince(who, { params: { id: id! }, form: { action, reason, ...fields } }));
+const confirmAll = (who: Viewer, id: string | undefined) => act(who, id, "confirm", { together: "yes" });
+const openList = async (who: Viewer, id: string, form?: Fields) =>
+  parsePage(await withdrawList(deps, visitProvince(who, { params: { id }, form })));
+const listStates = async () => (await deps.earlierAwards.listByOrganisation(unitId)).map(({ state }) => state).toSorted();
+const listTasks = async (who: Viewer) =>
+  (await loadTasks(deps, who)).rows.filter(({ kind }) => kind === "earlierAward").flatMap(({ tasks }) => tasks);
+const listHistory = (name: string) => loadPastAwards(deps, { kind: "individual", name, organisationId: unitId });
+
+async function listDifferences() {
+  const confirmed = await deps.earlierAwards.listByState("confirmed");
+  return checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher).flatMap(({ differences }) => differences);
+}
+
+/** Lets the next request die when it has saved so many entries. */
+function dieAfter(saves: number) {
+  const { save: saveEntry } = deps.earlierAwards;
+  let count = 0;
+  return vi.spyOn(deps.earlierAwards, "save").mockImplementation((...given) => {
+    count += 1;
+    return count > saves ? Promise.reject(new Error("Cut off")) : saveEntry(...given);
+  });
+}
+
+async function sweep() {
+  deps.setNow("2022-10-10T04:00:00.000Z");
+  await finishFollowUps(deps);
+}
+
+describe("the preview", () => {
+  it("saves nothing until each wording is answered and the result was shown", async () => {
+    const asked = await withoutWrites(deps, () => upload(aFile([aRow("Lê Văn An", "BK"), aRow("Lê Văn Ba", "BK")])));
+    const [field, another] = asked.forms[0]!.querySelectorAll("select").map((one) => one.getAttribute("name")!);
+    expect(another).toBeUndefined();
+    expect(asked.buttons).toEqual(["Xem danh sách sẽ ghi"]);
+    expect((await send(asked, {})).alerts.join("")).toContain("Chọn khen thưởng cho “BK”");
+
+    const shown = await send(asked, { [field!]: "MERIT_PROVINCE" });
+    const changed = await withoutWrites(deps, () => save(shown, { [field!]: "MERIT_PM" }));
+    expect(changed.text).toContain("danh sách đã khác lần xem trước");
+
+    await save(shown, { [field!]: "MERIT_PROVINCE" });
+    expect(await deps.earlierAwards.listByOrganisation(unitId)).toMatchObject([{ award: "MERIT_PROVINCE" }, { award: "MERIT_PROVINCE" }]);
+  });
+
+  it("lists a repeated row and an unknown unit with their causes", async () => {
+    const { text } = await upload(aFile([aRow("Lê Văn An"), aRow("Ông Lê Văn An"), aRow("Lê Văn Ba", merit, "HTX Bến Cũ")]));
+    expect(text).toMatch(/Hàng 3 .*Trùng với khen thưởng ở trên\. Hàng 2 Hàng 4 .*không có đơn vị này/u);
+    expect(text).toContain("1 khen thưởng sẽ được ghi");
+  });
+
+  it("leaves out a name that two people of the unit have", async () => {
+    await deps.saveAtDispatch({
+      ownerId: unitId,
+      nominee: { kind: "individual", name: "Lê Văn An", namesake: "Thủ kho", organisationId: unitId },
+    });
+    expect((await upload(aFile())).text).toMatch(/1 hàng không được ghi.*hai người cùng họ tên/u);
+  });
+
+  it("refuses a file past the limit, and names it", async () => {
+    const page = await upload(aFile(Array.from({ length: 401 }, () => aRow("Lê Văn An"))));
+    expect([page.status, page.alerts.join("")]).toEqual([422, expect.stringContaining("tối đa 400 hàng")]);
+  });
+});
+
+describe("a loaded list", () => {
+  it("is one task, and counts for appraisals, the register, the export and verification once it is confirmed", async () => {
+    await load();
+    const [task, another] = await listTasks(mai);
+    expect([task?.subject.name, another, await listTasks(lan)]).toEqual(["Các tên trong sổ khen thưởng cũ", undefined, []]);
+    expect(await listHistory("Lê Văn Ba")).toEqual([]);
+    const page = parsePage(await showEntry(deps, visitProvince(mai, { params: { id: task!.subject.id } })));
+    expect(page.text).toMatch(/Lê Văn Chín.*\(2020\), 12\/QĐ-UBND, 18\/01\/2021\. Hàng 4.*đối chiếu với sổ/u);
+    expect(page.text).not.toContain("bản chụp");
+
+    await confirmAll(mai, task!.subject.id);
+    expect(await listTasks(mai)).toEqual([]);
+    expect(await listHistory("Lê Văn Ba")).toMatchObject([{ award: "MERIT_PROVINCE", year: 2020 }]);
+    expect(parsePage(await showRegister(deps, visitProvince(lan, { query: "year=2020" }))).text).toContain("Lê Văn Chín");
+    const exported = await readEarlierAwards(deps as never, {} as never, "declared", undefined);
+    expect([exported.records, JSON.stringify(exported.entries)]).toEqual([3, expect.stringContaining("Sổ khen thưởng cũ")]);
+    expect(await listDifferences()).toEqual([]);
+  });
+
+  it("cannot be confirmed by its author", async () => {
+    const { entryIds } = await load();
+    await withoutWrites(deps, () => expect(confirmAll(lan, entryIds[0])).rejects.toThrow("may not confirm"));
+  });
+
+  it("keeps its one task when the row that stood for it is refused", async () => {
+    const { entryIds } = await load();
+    await act(mai, entryIds[0], "refuse");
+    expect((await listTasks(mai)).map(({ subject }) => subject.id)).toEqual([entryIds[1]]);
+  });
+
+  it("reaches the other reviewer although its first row is her own, which is then left to the administrator", async () => {
+    const { entryIds } = await load(aFile([aRow(mai.person.name, merit, "Liên minh HTX tỉnh"), aRow("Lê Văn An")]));
+    const [task] = await listTasks(mai);
+    await confirmAll(mai, task!.subject.id);
+    expect(await deps.earlierAwards.listByState("waiting")).toMatchObject([{ id: entryIds[0] }]);
+  });
+
+  it("is among a named person's data while it waits, and keeps no second copy of her name", async () => {
+    const { id } = await load();
+    const subject = await loadDataSubject(deps, { organisation: unitId, nominee: "Lê Văn Ba", namesake: "" });
+    expect(subject.awardEntries).toMatchObject([{ nominee: "Lê Văn Ba" }]);
+    expect(JSON.stringify(await deps.earlierAwards.findList(id))).not.toContain("Lê Văn Ba");
+  });
+
+  it("is hidden from another province", async () => {
+    const { id } = await load();
+    const stranger = { ...mai, seats: [{ ...mai.seats[0], organisationId: "lm-gia-lai" }] };
+    await expect(openList(stranger, id, { reason })).rejects.toThrow(NotFound);
+  });
+});
+
+describe("loading twice", () => {
+  it("adds nothing, whether the form is repeated, sent from two tabs, or the file is uploaded again", async () => {
+    const preview = await upload(aFile());
+    const [first, second] = await Promise.all([save(preview), save(preview)]);
+    expect([second.location, (await save(preview)).location]).toEqual([first.location, first.location]);
+    expect((await upload(aFile())).text).toMatch(/3 hàng không được ghi.*Không có khen thưởng mới/u);
+    expect(await listStates()).toEqual(["waiting", "waiting", "waiting"]);
+  });
+
+  it.each([
+    ["the next upload", () => upload(aFile())],
+    ["the sweep", sweep],
+  ])("is harmless after a load that was cut off, which %s finishes", async (_, finish) => {
+    const spy = dieAfter(1);
+    await expect(load()).rejects.toThrow("Cut off");
+    spy.mockRestore();
+    expect(await listTasks(mai)).toEqual([]);
+
+    await finish();
+    expect(await listStates()).toEqual(["waiting", "waiting", "waiting"]);
+    expect(await listTasks(mai)).toHaveLength(1);
+    expect((await upload(aFile())).text).toContain("Không có khen thưởng mới");
+  });
+
+  it("does not bring back a row that was taken back, but takes its correction", async () => {
+    const { entryIds } = await load();
+    await confirmAll(mai, entryIds[0]);
+    await act(lan, entryIds[1], "withdraw");
+    expect(await listHistory("Lê Văn Ba")).toEqual([]);
+    expect((await upload(aFile())).text).toMatch(/Đã nạp trước đây rồi bị rút.*Không có khen thưởng mới/u);
+
+    expect((await load(aFile().replace("Lê Văn Ba", "Lê Văn Bá"))).entryIds).toHaveLength(1);
+  });
+});
+
+describe("taking back a whole list", () => {
+  it("withdraws its confirmed and waiting rows, after which the same rows load again", async () => {
+    const { id, entryIds } = await load();
+    await act(mai, entryIds[1], "confirm");
+    expect((await withoutWrites(deps, () => openList(lan, id, { reason: "" }))).status).toBe(422);
+
+    await openList(admin, id, { reason });
+    expect(await listStates()).toEqual(["withdrawn", "withdrawn", "withdrawn"]);
+    expect([await listHistory("Lê Văn Ba"), await listTasks(mai), await listDifferences()]).toEqual([[], [], []]);
+    expect((await openList(lan, id)).text).toContain(reason);
+    expect((await load()).entryIds).toHaveLength(3);
+  });
+
+  it("is finished by the sweep if its request dies", async () => {
+    const { id, entryIds } = await load();
+    await confirmAll(mai, entryIds[0]);
+    const spy = dieAfter(1);
+    await expect(openList(lan, id, { reason })).rejects.toThrow("Cut off");
+    spy.mockRestore();
+    expect((await openList(lan, id)).buttons).toEqual(["Làm tiếp"]);
+
+    await sweep();
+    expect(await listStates()).toEqual(["withdrawn", "withdrawn", "withdrawn"]);
+    expect(await listDifferences()).toEqual([]);
+  });
+
+  it("is refused to a reviewer whose own confirmed award it would remove", async () => {
+    const { id, entryIds } = await load(aFile([aRow(mai.person.name, merit, "Liên minh HTX tỉnh")]));
+    await confirmAll(admin, entryIds[0]);
+    const page = await withoutWrites(deps, () => openList(mai, id, { reason }));
+    expect([page.status, page.text]).toEqual([409, expect.stringContaining("chưa rút được cả danh sách")]);
+  });
+});

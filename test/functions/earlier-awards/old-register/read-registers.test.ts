@@ -1,0 +1,214 @@
+import { describe, expect, it } from "vitest";
+import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
+import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
+import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
+import { checkRows } from "#functions/earlier-awards/old-register/check-rows.rules.ts";
+import { oldRegisterMessages, templateText } from "#functions/earlier-awards/old-register/old-register.messages.ts";
+import { createRegisterUnitFinder } from "#functions/earlier-awards/old-register/read-awardee.rules.ts";
+import { readRegister } from "#functions/earlier-awards/old-register/read-register.ts";
+import { buildRegisterTemplate } from "#functions/earlier-awards/old-register/register-table.rules.ts";
+import { Organisation } from "#schemas/registry/registry.ts";
+import { aSheet, writeSheets } from "#test/functions/platform/tables/upload-table.ts";
+
+const { causes } = oldRegisterMessages.vi;
+const aUnit = (id: string, name: string, more = {}) =>
+  Organisation.parse({ id, name, kind: "cooperative", province: "Kon Tum", from: "2010-01-01", ...more });
+const alliance = aUnit("lm", "Liên minh HTX tỉnh Kon Tum", { kind: "provincial-alliance" });
+const findUnits = createRegisterUnitFinder(alliance, [
+  aUnit("suoi-mo", "HTX Suối Mơ"),
+  aUnit("doi-che", "Hợp tác xã Đồi Chè", { calledBefore: ["HTX Chè Xanh"] }),
+  aUnit("huong-sen", "HTX Nông nghiệp Hương Sen"),
+  aUnit("dong-phu-1", "HTX Đồng Phú"),
+  aUnit("dong-phu-2", "HTX Đồng Phú"),
+]);
+
+const open = (file: Uint8Array | string) =>
+  readRegister({ readTable: readSpreadsheet }, () =>
+    Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() }),
+  );
+
+/** Reads a register, and answers every question with "as written". */
+async function check(file: Uint8Array | string) {
+  const register = await open(file);
+  if ("refusal" in register) throw new Error(JSON.stringify(register));
+  const context = { findUnits, language: "vi", today: "2025-06-01", sha256: sha256Hex } as const;
+  const { questions, valid: unasked } = checkRows(register.rows, { ...context, answers: new URLSearchParams() });
+  const answers = new URLSearchParams(questions.map(({ field }) => [field, "other"]));
+  const { valid, leftOut } = checkRows(register.rows, { ...context, answers });
+  return {
+    notes: register.notes,
+    unasked: unasked.length,
+    questions: questions.map(({ wording, context: issuer, rows }) => `${wording} (${issuer}) ×${rows.length}`),
+    awards: valid.map(({ award: one }) =>
+      [one.organisationId, one.nomineeKind === "individual" ? `@${one.nominee}` : one.nominee, one.award, one.year, one.number, one.date].join("|"),
+    ),
+    years: valid.map(({ award }) => award.year),
+    leftOut: leftOut.map(({ row, cause }) => [row.row, cause]),
+  };
+}
+
+const csv = (rows: readonly unknown[][]) => rows.map((row) => row.map((cell) => `"${String(cell ?? "")}"`).join(";")).join("\r\n");
+
+describe("registers as offices keep them", () => {
+  const byUnit = [
+    ["LIÊN MINH HỢP TÁC XÃ TỈNH", null, null, "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"],
+    ["BẢNG TỔNG HỢP KHEN THƯỞNG GIAI ĐOẠN 2021-2024"],
+    ["TT", "Năm", "Đối tượng được khen thưởng", "Chức vụ, đơn vị công tác", "Quyết định", null, "Hình thức", "Cấp khen"],
+    [null, null, null, null, "Số", "Ngày ký"],
+    [1, 2022, "HTX Suối Mơ", null, "15/QĐ-UBND", "10.01.2023", "Bằng khen", "UBND tỉnh"],
+    [2, null, null, null, "7/QĐ-LMHTXVN", "ngày 5 tháng 1 năm 2023", "Bằng khen", "LMHTX Việt Nam"],
+    [3, 2023, "Đ/c Y Lụa", "Giám đốc HTX Chè Xanh", 21, "9/1/2024", "Giấy khen", "Liên minh tỉnh"],
+    [null, "Tổng cộng: 3"],
+    [null, null, "Người lập biểu", null, null, null, "CHỦ TỊCH"],
+    [null, null, "Trần Thị Hoa", null, null, null, "Trần Bình"],
+  ];
+  const byUnitAwards = [
+    "suoi-mo|HTX Suối Mơ|Bằng khen|2022|15/QĐ-UBND|2023-01-10",
+    "suoi-mo|HTX Suối Mơ|Bằng khen|2022|7/QĐ-LMHTXVN|2023-01-05",
+    "doi-che|@Y Lụa|Giấy khen|2023|21|2024-01-09",
+  ];
+
+  it("reads merged years and names, under a header of two rows", async () => {
+    const result = await check(writeSheets({ "Tổng hợp": aSheet(byUnit, ["E3:F3", "B5:B6", "C5:C6", "A2:H2"]) }));
+    expect(result).toMatchObject({ awards: byUnitAwards, leftOut: [], unasked: 0 });
+    expect(result.questions).toEqual([
+      "Bằng khen (UBND tỉnh, QĐ-UBND) ×1",
+      "Bằng khen (LMHTX Việt Nam, QĐ-LMHTXVN) ×1",
+      "Giấy khen (Liên minh tỉnh) ×1",
+    ]);
+  });
+
+  it("fills in no cell whose merge a CSV file has lost", async () => {
+    const { awards, leftOut } = await check(csv(byUnit));
+    expect(awards).toEqual([byUnitAwards[0], byUnitAwards[2]]);
+    expect(leftOut).toEqual([[6, causes["no-name"]]]);
+  });
+
+  it("reads a sheet for each year, and names a sheet that lacks a column", async () => {
+    const header = ["STT", "Họ và tên", "Danh hiệu", "Số, ngày, tháng, năm của quyết định"];
+    const { awards, leftOut, notes } = await check(
+      writeSheets({
+        "2022": aSheet([header, [1, "Ông Lê Văn An - Giám đốc HTX Suối Mơ", "Chiến sỹ thi đua cơ sở", "Quyết định số 3/QĐ-LM, ngày 04/01/2023"]]),
+        "Tập thể": aSheet([
+          ["DANH SÁCH KHEN THƯỞNG NĂM 2023"],
+          ["Kon Tum, ngày 2 tháng 3 năm 2025"],
+          ["TT", "Tên HTX", "Hình thức khen thưởng", "Số QĐ", "Ngày QĐ"],
+          [1, "Hợp tác xã Suối Mơ", "Cờ", "Số 8/QĐ - UBND", new Date(2024, 0, 12, 12)],
+        ]),
+        "Năm 2024": aSheet([header, [1, "Bà Vũ Thị Mơ\nKế toán, Liên minh HTX tỉnh", "GK", "2/QĐ-LM\n(06/01/2025)"]]),
+        "Nháp": aSheet([["Họ và tên", "Ghi chú"], ["Lê Văn Ba", "xem lại"]]),
+      }),
+    );
+    expect(leftOut).toEqual([]);
+    expect(awards).toEqual([
+      "suoi-mo|@Lê Văn An|FIGHTER_BASE|2022|3/QĐ-LM|2023-01-04",
+      "suoi-mo|HTX Suối Mơ|Cờ|2023|8/QĐ-UBND|2024-01-12",
+      "lm|@Vũ Thị Mơ|GK|2024|2/QĐ-LM|2025-01-06",
+    ]);
+    expect(notes).toContainEqual({ kind: "sheets-without-header", count: 1, examples: [{ at: "", text: "Nháp" }] });
+  });
+
+  it("reads the template's examples without a question, and skips its help sheets", async () => {
+    const { sheets } = buildRegisterTemplate();
+    const filled = sheets.map((sheet, index) => (index === 0 ? { ...sheet, rows: templateText.examples } : sheet));
+    expect(await check(await writeWorkbook({ sheets: filled }))).toMatchObject({ unasked: 2, leftOut: [], notes: [] });
+    expect(await open(await writeWorkbook({ sheets }))).toMatchObject({ refusal: { outcome: "empty" } });
+  });
+
+  it("does not give a unit the awards of people whose column it cannot read", async () => {
+    const file = csv([["Người nhận", "Tên HTX", "Hình thức", "Năm", "Số QĐ"], ["Y Lụa", "HTX Suối Mơ", "GK", 2023, "1/QĐ ngày 2/1/2024"]]);
+    expect(await open(file)).toMatchObject({ refusal: { outcome: "no-heads", missing: ["Tên tập thể, cá nhân"] } });
+  });
+
+  it("counts the limit of rows over all sheets", async () => {
+    const rows = (count: number) =>
+      aSheet([["Họ và tên", "Hình thức", "Số QĐ"], ...Array.from({ length: count }, () => ["HTX Suối Mơ", "GK", "1/QĐ"])]);
+    expect(await open(writeSheets({ a: rows(200), b: rows(200) }))).toHaveProperty("rows.length", 400);
+    expect(await open(writeSheets({ a: rows(200), b: rows(201) }))).toMatchObject({ refusal: { outcome: "too-many" } });
+  });
+});
+
+describe("the year of a row", () => {
+  const header = ["STT", "Tên tập thể, cá nhân", "Hình thức khen thưởng", "Số, ngày quyết định"];
+  const row = [1, "HTX Suối Mơ", "Giấy khen", "4/QĐ-LM ngày 09/01/2025"];
+
+  it.each<[string, unknown[][], number[]]>([
+    ["numbered headings", [header, ["I", "Năm 2023"], row, ["II", "Năm 2024"], row], [2023, 2024]],
+    ["bare years", [header, [2023], row, [null, "2024"], row], [2023, 2024]],
+    ["headings among the names", [header, [null, "Năm 2023"], row, [null, "NĂM 2024"], row], [2023, 2024]],
+    ["subheadings", [header, ["Năm 2023"], ["Tập thể"], row, ["Cá nhân"], row], [2023, 2023]],
+    ["a repeated header", [["NĂM 2023"], header, row, ["NĂM 2024"], header, row], [2023, 2024]],
+    ["a subtotal", [header, ["Năm 2023"], row, ["Cộng năm 2023: 1"], ["Năm 2024"], row], [2023, 2024]],
+    ["a period after a year", [header, ["Năm 2023"], row, ["Giai đoạn 2020-2024"], row], [2023]],
+    ["earlier years after a year", [header, [null, "Năm 2023"], row, [null, "Các năm trước"], row], [2023]],
+    ["a sibling heading without a year", [header, ["I", "Năm 2023"], row, ["II", "Đột xuất"], row], [2023]],
+    ["a title with the start of a period", [["Sổ khen thưởng từ năm 2021"], header, row], []],
+    ["nothing but the decision's date", [header, row], []],
+    ["a column with a gap", [["Sổ năm 2024"], [...header, "Năm"], [...row, 2023], row], [2023]],
+  ])("follows %s", async (_, rows, years) => {
+    const result = await check(csv(rows));
+    expect(result.years).toEqual(years);
+    const gaps = result.leftOut.filter(([, cause]) => cause === causes["no-year"]);
+    expect(gaps.length + years.length).toBe(rows.filter((one) => one[1] === row[1]).length);
+  });
+
+  it("is unknown on a copied sheet whose name and title disagree", async () => {
+    const { leftOut } = await check(writeSheets({ "2024": aSheet([["Khen thưởng năm 2023"], header, row]) }));
+    expect(leftOut).toEqual([[3, causes["no-year"]]]);
+  });
+});
+
+describe("a row", () => {
+  const header = ["Họ và tên", "Đơn vị", "Hình thức", "Năm", "Số quyết định", "Ngày ký", "Ghi chú"];
+  const right = { name: "Lê Văn An", unit: "HTX Suối Mơ", award: "GK", year: "2023", number: "4/QĐ", date: "9/1/2024", note: "" };
+  const checkOne = (...rows: Partial<typeof right>[]) => check(csv([header, ...rows.map((row) => Object.values({ ...right, ...row }))]));
+
+  it.each<[Partial<typeof right>, string]>([
+    [{ unit: "Phó Giám đốc, HTX Suối Mơ" }, "suoi-mo|@Lê Văn An|GK|2023"],
+    [{ name: "Lê Văn An (Giám đốc HTX Suối Mơ)", unit: "" }, "suoi-mo|@Lê Văn An|GK|2023"],
+    [{ name: "Lê Văn An, Giám đốc" }, "suoi-mo|@Lê Văn An|GK|2023"],
+    [{ name: "Tổ đóng gói" }, "suoi-mo|Tổ đóng gói|GK|2023"],
+    [{ name: "Tập thể HTX Suối Mơ", unit: "xã Ia Chim" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ award: "Giấy khen năm 2022", year: "" }, "suoi-mo|@Lê Văn An|Giấy khen|2022"],
+  ])("with %o is read", async (cells, start) => {
+    expect((await checkOne(cells)).awards).toEqual([`${start}|4/QĐ|2024-01-09`]);
+  });
+
+  it.each<[Partial<typeof right>, string]>([
+    [{ unit: "HTX Bến Cũ" }, causes["unknown-unit"]],
+    [{ unit: "Giám đốc Liên hiệp HTX Suối Mơ" }, causes["unknown-unit"]],
+    [{ name: "HTX Bến Cũ" }, causes["unknown-unit"]],
+    [{ name: "Suối Mơ" }, causes["unknown-unit"]],
+    [{ unit: "" }, causes["no-unit"]],
+    [{ unit: "HTX Đồng Phú" }, causes["ambiguous-unit"]],
+    [{ name: "HTX Đồi Chè" }, causes["two-units"]],
+    [{ name: "Lê Văn An, Lê Văn Ba" }, causes["not-a-name"]],
+    [{ name: "Lê Văn An, Giám đốc; Lê Văn Ba, Kế toán" }, causes["not-a-name"]],
+    [{ award: "Giấy khen năm 2022" }, causes["two-years"]],
+    [{ number: "4/QĐ; 5/QĐ" }, causes.number],
+    [{ number: "4/QĐ ngày 10/1/2024" }, causes["two-dates"]],
+    [{ number: "" }, causes["no-number"]],
+    [{ date: "9/1/24" }, causes.date],
+    [{ date: "31/2/2024" }, causes.date],
+    [{ date: "" }, causes["no-date"]],
+    [{ note: "Đã thu hồi năm 2024" }, causes.revoked],
+    [{ year: "2022-2023" }, "bốn chữ số"],
+    [{ year: "2025" }, "không được sau năm ký"],
+    [{ award: "Cờ thi đua của Chính phủ" }, "chỉ tặng cho tập thể"],
+  ])("with %o is left out", async (cells, cause) => {
+    expect(await checkOne(cells)).toMatchObject({ awards: [], leftOut: [[2, expect.stringContaining(cause)]] });
+  });
+
+  it("is left out if another row shows that its date may begin with the month", async () => {
+    expect((await checkOne({}, { date: "1/18/2024" })).leftOut).toEqual([
+      [2, causes["date-order"]],
+      [3, causes.date],
+    ]);
+  });
+
+  it("shares its question with the same wording of the same issuer only", async () => {
+    const numbers = ["1/QĐ-UBND", "2/QĐ - UBND", "3/QĐ-LMHTXVN"];
+    const { questions } = await checkOne(...numbers.map((number, index) => ({ award: index ? "Bằng  khen." : "bằng khen", number })));
+    expect(questions).toEqual(["bằng khen (QĐ-UBND) ×2", "Bằng khen. (QĐ-LMHTXVN) ×1"]);
+  });
+});
