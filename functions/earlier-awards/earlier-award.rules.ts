@@ -19,7 +19,10 @@ export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): 
   findViewerSeat(viewer, ["officer"], unit.id) ?? findAllianceManagerSeat(viewer, allianceId);
 
 /** An alliance does not oversee its own entries, except for a person's line on a recorded paper or list. */
-export function isAllianceOwnEntry(unit: Organisation, { nomineeKind, source, corrects, listed }: EarlierAward): boolean {
+export function isAllianceOwnEntry(
+  unit: Organisation,
+  { nomineeKind, source, corrects, listed }: EarlierAward,
+): boolean {
   const isPersonsLine = nomineeKind === "individual" && (source ?? corrects ?? listed) !== undefined;
   return unit.kind === "provincial-alliance" && !isPersonsLine;
 }

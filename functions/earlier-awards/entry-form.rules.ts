@@ -1,5 +1,3 @@
-import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
-import type { Organisation } from "#schemas/registry/registry.ts";
 import { decisionNumberPattern } from "#functions/nominations/eligibility/declared-awards.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
@@ -7,10 +5,12 @@ import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awa
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { isTeamName } from "#schemas/rules/team-name.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 
 /** A longer gap between an award's year and its decision is taken for a typo. */
 const maxYearsToDecision = 5;

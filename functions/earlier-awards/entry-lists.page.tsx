@@ -1,4 +1,3 @@
-import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
@@ -16,6 +15,7 @@ import { correctionMessages } from "./correction/correction.messages.ts";
 import type { PaperLine } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import type { entryForm } from "./entry-form.rules.ts";
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 
 const stateShapes = {
   draft: "ring",

@@ -1,4 +1,3 @@
-import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 import { SummaryList, type SummaryRow } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -10,6 +9,7 @@ import { correctionMessages } from "./correction/correction.messages.ts";
 import { formatLine } from "./correction/correction.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { EntryStateTag } from "./entry-lists.page.tsx";
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 
 type Props = { readonly entry: EarlierAward; readonly unit: Organisation };
 

@@ -1,4 +1,3 @@
-import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { wasSentBefore } from "#functions/nominations/documents/pages/batches.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
@@ -22,6 +21,7 @@ import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm, getEntryMessages } from "./entry-form.rules.ts";
 import { LineList } from "./entry-lists.page.tsx";
 import { EntrySummary } from "./entry-summary.page.tsx";
+import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 
 export type EntryPageProps = {
   readonly entry: EarlierAward;
@@ -122,7 +122,10 @@ function LinesLeft({ entry, lines }: EntryPageProps) {
   const { left, leftWhy } = correctionMessages[language];
   if (isOpenEntry(entry) || lines.length === 0) return null;
   return (
-    <Notice kind="warning" title={(entry.corrects ? left : getEntryMessages(language, entry).stillWaiting)(lines.length)}>
+    <Notice
+      kind="warning"
+      title={(entry.corrects ? left : getEntryMessages(language, entry).stillWaiting)(lines.length)}
+    >
       {entry.corrects && <p>{leftWhy}</p>}
       <LineList lines={lines} />
     </Notice>

@@ -1,7 +1,7 @@
-import { chooseFirstInLine } from "#schemas/earlier-awards/award-list.rules.ts";
-import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { chooseFirstInLine } from "#schemas/earlier-awards/award-list.rules.ts";
+import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Id } from "#schemas/primitives.ts";
@@ -36,7 +36,10 @@ export async function loadWaitingTogether(
 }
 
 /** Loads the entries of a list that are written so far, in its order. */
-export async function loadListedEntries({ earlierAwards }: Pick<Deps, "earlierAwards">, { entries }: AwardList): Promise<EarlierAward[]> {
+export async function loadListedEntries(
+  { earlierAwards }: Pick<Deps, "earlierAwards">,
+  { entries }: AwardList,
+): Promise<EarlierAward[]> {
   const found = new Map((await earlierAwards.findMany(entries)).map((one) => [one.id, one]));
   return entries.flatMap(({ id }) => found.get(id) ?? []);
 }

@@ -1,9 +1,9 @@
-import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
+import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";

@@ -1,5 +1,6 @@
 import { registerMessages } from "#functions/campaigns/register/register.messages.ts";
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
+import { oldRegisterMessages } from "#functions/earlier-awards/old-register/old-register.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { issuerCodeMessages } from "#functions/nominations/province-submission/issuer-code.messages.ts";
@@ -36,6 +37,7 @@ function nameProvincePages(language: Language) {
     submissions: [provinceSeasonMessages[language].submissions, routes.submissions(), provinceManagers],
     dossiers: [nav.alliance, routes.nominations(), reviewers],
     awards: [nav.awards, routes.awards(), provinceManagers],
+    oldRegister: [oldRegisterMessages[language].title, routes.oldAwards(), provinceManagers],
     handout: [handoutMessages[language].title, routes.help(handoutName)],
   } as const satisfies Record<string, HelpLink>;
 }
@@ -55,6 +57,7 @@ const nameProvinceButtons = (language: Language) => ({
   renumber: renumberingMessages[language].title,
   score: scoreCorrectionMessages[language],
   entry: earlierAwardMessages[language],
+  register: oldRegisterMessages[language],
   reconsider: traceMessages[language].dispatch.reconsider,
 });
 
@@ -65,8 +68,12 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
   year: {
     "Chuẩn bị": lines`
       Người quản trị chọn tỉnh ở trang ${page.chooseProvince}, rồi mở ${page.registry} và làm theo bảng ${button.checklist}. Nên có hai người thẩm định.
-      Gửi danh sách hợp tác xã ở trang ${page.sheet}, với các cột “Tên HTX”, “Người đại diện” và “Email”. Điền cột “Khối” và “Vai trò” để lập luôn các khối thi đua.
+      Gửi danh sách hợp tác xã ở trang ${page.sheet}, với các cột “Tên HTX”, “Người đại diện” và “Email”. Điền cột “Khối” và “Vai trò” để lập luôn các khối thi đua. Công ty, tổ hợp tác chỉ được thêm nếu ông/bà đánh dấu.
       Xem và sửa khối ở trang ${page.blocs}.`,
+    "Nạp khen thưởng các năm trước": lines`
+      Sau khi có danh sách đơn vị, gửi sổ khen thưởng (Excel) ở trang ${page.oldRegister}. Trang đó có mẫu.
+      Chọn khen thưởng cho từng cách ghi, bấm ${button.register.preview}, xem các hàng không được ghi, rồi bấm ${button.register.save}.
+      Người thẩm định khác hoặc người quản trị đối chiếu với sổ và xác nhận từ trang ${page.home}.`,
     "Đăng ký thi đua": lines`
       Người quản trị mở ${page.newCampaign}, bấm ${button.launch}. Cán bộ của mỗi đơn vị nhận một thư.
       Đơn vị nộp bản giấy: chọn đơn vị chưa giao ước ở trang ${page.campaigns}, nhập rồi bấm ${button.savePledge}.
@@ -140,6 +147,9 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Tải lên đúng tệp văn thư vừa ký xong. Tệp bị nén, sửa hoặc gõ thêm chữ sau khi ký thì không được nhận: xin văn thư ghi số và ngày bằng phần mềm ký số.
       Tệp chuyển từ Word, hoặc bản quét có dấu ký số, vẫn được nhận: chọn cách ký thứ hai.
       Dòng “chưa được hệ thống xác nhận”, thường do chữ ký dùng SHA-1, không cản việc gửi. Không cần ký lại.`,
+    "Nạp sai sổ khen thưởng cũ": lines`
+      Mở danh sách ở trang ${page.oldRegister}. Sai một hàng thì bấm vào tên, chọn ${button.entry.withdraw}. Sai nhiều thì chọn ${button.register.withdraw}.
+      Sửa tệp rồi nạp lại. Hàng đã có không bị ghi hai lần.`,
     "Ghi sai khen thưởng đã được tặng": lines`
       Sai tên, hình thức, số hay ngày của văn bản trả lời hoặc quyết định giấy khen, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
       Nhập sai số hay ngày của tờ trình: mở tờ trình, chọn ${button.renumber}. Người thứ hai xác nhận.
@@ -155,8 +165,12 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
   year: {
     Prepare: lines`
       The administrator chooses the province at ${page.chooseProvince}, opens ${page.registry} and follows ${button.checklist}. Appoint two reviewers if you can.
-      Upload the cooperatives at ${page.sheet}, under “Tên HTX”, “Người đại diện” and “Email”. The columns “Khối” and “Vai trò” also set up the blocs.
+      Upload the cooperatives at ${page.sheet}, under “Tên HTX”, “Người đại diện” and “Email”. The columns “Khối” and “Vai trò” also set up the blocs. A company or cooperative group is added only if you tick it.
       Check and edit the blocs at ${page.blocs}.`,
+    "Load earlier years’ awards": lines`
+      Once the units are in, upload your register of awards (Excel) at ${page.oldRegister}, which has a template.
+      Choose the award for each wording, press ${button.register.preview}, read the rows that are left out, and press ${button.register.save}.
+      Another reviewer or the administrator compares it with the register, and confirms from ${page.home}.`,
     Pledges: lines`
       The administrator opens ${page.newCampaign} and presses ${button.launch}. Each unit’s officer gets one email.
       For a pledge on paper, choose the unit among those yet to pledge at ${page.campaigns}, and press ${button.savePledge}.
@@ -230,6 +244,9 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       Upload the very file that your clerk signed last. A file that was compressed, edited or typed into after signing is refused, so ask her to add the number and date with her signing software.
       A PDF made from Word, or a scan with a digital seal, is accepted: choose the second way of signing.
       A signature that is “not confirmed”, usually because it uses SHA-1, stops nothing. Do not have it signed again.`,
+    "The old register was loaded wrongly": lines`
+      Open the list at ${page.oldRegister}. For one wrong row, open its name and choose ${button.entry.withdraw}. For many, choose ${button.register.withdraw}.
+      Correct the file and load it again. No row is saved twice.`,
     "A granted award was recorded wrongly": lines`
       For a wrong name or award, a wrong number or date of an answer or a commendation, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
       For a submission’s mistyped number or date, open it and choose ${button.renumber}. A second person confirms.

@@ -1,6 +1,6 @@
-import { finishAwardList } from "#functions/earlier-awards/old-register/finish-list.ts";
 import { finishPledgeExtension, finishPledgeOpening } from "#functions/campaigns/launch/invite-to-pledge.ts";
 import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
+import { finishAwardList } from "#functions/earlier-awards/old-register/finish-list.ts";
 import { finishVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
 import { finishClosedNomination } from "#functions/nomination-steps/announce-ending.ts";
 import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";

@@ -1,5 +1,5 @@
-import { oldRegisterMessages } from "#functions/earlier-awards/old-register/old-register.messages.ts";
 import { SlowAnnouncementNote } from "#functions/campaigns/announcements/slow-announcement.page.tsx";
+import { oldRegisterMessages } from "#functions/earlier-awards/old-register/old-register.messages.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";

@@ -11,7 +11,12 @@ import { nameWaitingWork } from "../earlier-award.rules.ts";
 const open = "Đăng nhập và xem danh sách";
 
 /** Asks for the confirmation of a list, at the entry that stands for it. */
-export function listWaitingMail({ count, entered }: AwardList, first: EarlierAward, to: Person, publicUrl: string): Mail {
+export function listWaitingMail(
+  { count, entered }: AwardList,
+  first: EarlierAward,
+  to: Person,
+  publicUrl: string,
+): Mail {
   const subject = `Đề nghị xác nhận ${count} khen thưởng trong sổ cũ`;
   const mail = buildRoleMail("earlier-award-asked", `${first.id}-waiting`, to, subject, [
     paragraph(
@@ -32,5 +37,8 @@ export function listWithdrawnMail({ id, count, withdrawn }: AwardList, to: Perso
     paragraph("Ông/bà có thể sửa tệp và nạp lại."),
     { kind: "button", label: open, url: `${publicUrl}${routes.oldAwardList(id)}` },
   ]);
-  return holdForDigest(mail, { rowName: "Sổ khen thưởng cũ", summary: `${subject}.${formatNoticeReason(withdrawn?.reason)}` });
+  return holdForDigest(mail, {
+    rowName: "Sổ khen thưởng cũ",
+    summary: `${subject}.${formatNoticeReason(withdrawn?.reason)}`,
+  });
 }

@@ -36,7 +36,11 @@ export function AwardListPage(props: Props) {
   return (
     <Layout title={title} width="board">
       <FormProblems form={form} />
-      <PageHead title={title} caption={messages.title} lead={messages.loadedBy(by.name, formatDateTime(at, language))} />
+      <PageHead
+        title={title}
+        caption={messages.title}
+        lead={messages.loadedBy(by.name, formatDateTime(at, language))}
+      />
       <Progress {...props} />
       <ListedAwards
         caption={messages.openRow}

@@ -71,7 +71,8 @@ export function checkRows(rows: readonly WrittenAward[], context: CheckContext) 
   };
 }
 
-const revocation = /(?<!\p{L})(?:thu hồi|h(?:ủy|uỷ) (?:bỏ|quyết định|qđ)|(?:đã|bị) h(?:ủy|uỷ)|không được (?:khen|tặng|duyệt))(?!\p{L})/iu;
+const revocation =
+  /(?<!\p{L})(?:thu hồi|h(?:ủy|uỷ) (?:bỏ|quyết định|qđ)|(?:đã|bị) h(?:ủy|uỷ)|không được (?:khen|tặng|duyệt))(?!\p{L})/iu;
 const yearInWording = /[\s,(–-]*(?:năm )?(?<![\d/-])((?:19|20)\d\d)\)?$/iu;
 const periodInWording = /\d{4} ?[-–] ?\d{4}\)?$/u;
 const yearCell = /^(?:năm:? ?)?(\d)[., ]?(\d{3})(?:[.,]00?)?$/iu;
@@ -103,7 +104,13 @@ function listQuestions(rows: readonly ReadRow[], { answers, sha256 }: CheckConte
     group.slice(0, 1).map((first) => {
       const field = `wording-${sha256(key).slice(0, 12)}`;
       const answer = wordingAnswers.find((one) => one === answers.get(field));
-      return { field, wording: first.wording, context: describeIssuer(first), rows: group.map(({ row }) => row), answer };
+      return {
+        field,
+        wording: first.wording,
+        context: describeIssuer(first),
+        rows: group.map(({ row }) => row),
+        answer,
+      };
     }),
   );
 }
@@ -132,5 +139,7 @@ function validateAsEntry(read: ReadRow, award: string, { language, today }: Chec
       issuer: decision.issuer || (/ của (.+)$/u.exec(awardName)?.[1] ?? unnamedIssuer),
     }),
   );
-  return values ? { row, award: toAwardFacts(values, unit) } : { row, cause: errors.map(({ message }) => message).join(". ") };
+  return values
+    ? { row, award: toAwardFacts(values, unit) }
+    : { row, cause: errors.map(({ message }) => message).join(". ") };
 }

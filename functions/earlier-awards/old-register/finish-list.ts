@@ -63,15 +63,23 @@ async function withdrawEntries(deps: FinishDeps, list: AwardList, budgetSeconds:
   const standing = (await deps.earlierAwards.findMany(list.entries)).filter((entry) => !isVoided(entry));
   const withdraw = ({ id }: EarlierAward) => retryOnConflict(() => withdrawEntry(deps, list, id));
 
-  await mapInBatches(standing.filter(({ state }) => state === "waiting"), withdraw);
+  await mapInBatches(
+    standing.filter(({ state }) => state === "waiting"),
+    withdraw,
+  );
   for (const entry of standing.filter(({ state }) => state === "confirmed")) {
     if (secondsBetween(startedAt, deps.clock.now()) > budgetSeconds) return;
     await withdraw(entry);
   }
 
   // Also for the entries that a request withdrew before it died.
-  const counted = (await deps.earlierAwards.findMany(list.entries)).filter(({ answered, withdrawn }) => answered && withdrawn);
-  await refreshUnitConcerns(deps, counted.map(({ organisationId }) => organisationId));
+  const counted = (await deps.earlierAwards.findMany(list.entries)).filter(
+    ({ answered, withdrawn }) => answered && withdrawn,
+  );
+  await refreshUnitConcerns(
+    deps,
+    counted.map(({ organisationId }) => organisationId),
+  );
   await deps.earlierAwards.saveList({ ...list, state: "withdrawn" });
 }
 
@@ -86,7 +94,10 @@ async function withdrawEntry(deps: FinishDeps, { id: listId, withdrawn }: AwardL
   if (entry.state !== "confirmed") return deps.earlierAwards.save(next);
 
   const name = summariseEntry(entry, await loadUnit(deps, entry));
-  await deps.earlierAwards.save(next, { actor, facts: { name, organisation: entry.organisationId, reason: act.reason } });
+  await deps.earlierAwards.save(next, {
+    actor,
+    facts: { name, organisation: entry.organisationId, reason: act.reason },
+  });
 }
 
 async function loadUnit({ registry }: FinishDeps, { id, organisationId }: EarlierAward): Promise<Organisation> {

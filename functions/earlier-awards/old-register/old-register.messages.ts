@@ -28,8 +28,26 @@ export const templateText = {
     "Ghi tên khen thưởng như ở trang “Tên khen thưởng”. Nếu ghi cách khác, hệ thống sẽ hỏi đó là khen thưởng nào.",
   ],
   examples: [
-    ["HTX Nông nghiệp Hương Sen", null, null, "Cờ thi đua của Ủy ban nhân dân tỉnh", 2021, "112/QĐ-UBND", "18/01/2022", null],
-    ["Lê Văn An", "HTX Nông nghiệp Hương Sen", "Giám đốc", "Giấy khen của Liên minh Hợp tác xã tỉnh", 2021, "04/QĐ-LM", "10/01/2022", null],
+    [
+      "HTX Nông nghiệp Hương Sen",
+      null,
+      null,
+      "Cờ thi đua của Ủy ban nhân dân tỉnh",
+      2021,
+      "112/QĐ-UBND",
+      "18/01/2022",
+      null,
+    ],
+    [
+      "Lê Văn An",
+      "HTX Nông nghiệp Hương Sen",
+      "Giám đốc",
+      "Giấy khen của Liên minh Hợp tác xã tỉnh",
+      2021,
+      "04/QĐ-LM",
+      "10/01/2022",
+      null,
+    ],
   ],
 };
 
@@ -115,7 +133,8 @@ export const oldRegisterMessages = defineMessages({
       list: "Xem hoặc rút cả danh sách",
       confirmHint:
         "Xin đối chiếu tên, danh hiệu, năm, số và ngày với sổ khen thưởng. Hàng nào sai, bấm vào tên và chọn “Không xác nhận” trước.",
-      waitingNext: "Một người khác sẽ đối chiếu với sổ khen thưởng. Người nạp và người được khen thưởng không tự xác nhận.",
+      waitingNext:
+        "Một người khác sẽ đối chiếu với sổ khen thưởng. Người nạp và người được khen thưởng không tự xác nhận.",
       compared: "Tôi đã đối chiếu với sổ khen thưởng",
       confirm: "Xác nhận đúng với sổ",
       withdrawHint: "Chỉ hàng này bị rút. Nếu ghi sai, hãy rút, sửa hàng trong tệp rồi nạp lại.",
@@ -182,10 +201,15 @@ export const oldRegisterMessages = defineMessages({
     lists: "Loaded lists",
     listTitle: (count) => `List of ${withCount(count, "award")}`,
     loadedBy: (name, time) => `Loaded by ${name}, ${time}.`,
-    states: { loading: "Not fully saved yet", withdrawing: "Not fully withdrawn yet", withdrawn: "The whole list is withdrawn" },
+    states: {
+      loading: "Not fully saved yet",
+      withdrawing: "Not fully withdrawn yet",
+      withdrawn: "The whole list is withdrawn",
+    },
     unfinished: "Press “Continue”, or wait about an hour for the system to finish.",
     continue: "Continue",
-    counts: (confirmed, waiting, voided) => `Confirmed: ${confirmed}. Waiting: ${waiting}. Withdrawn or refused: ${voided}.`,
+    counts: (confirmed, waiting, voided) =>
+      `Confirmed: ${confirmed}. Waiting: ${waiting}. Withdrawn or refused: ${voided}.`,
     needsAnother: "The awards count only after another reviewer or an administrator has confirmed them.",
     compare: "Compare and confirm",
     openRow: "To withdraw or refuse a wrong row, open its name.",
@@ -197,8 +221,10 @@ export const oldRegisterMessages = defineMessages({
     entry: {
       source: "Loaded from the old register",
       list: "See or withdraw the whole list",
-      confirmHint: "Compare each name, award, year, number and date with the register. First open any wrong row and choose “Refuse”.",
-      waitingNext: "Somebody else will compare it with the register. Neither the person who loaded it nor the awardee can confirm it.",
+      confirmHint:
+        "Compare each name, award, year, number and date with the register. First open any wrong row and choose “Refuse”.",
+      waitingNext:
+        "Somebody else will compare it with the register. Neither the person who loaded it nor the awardee can confirm it.",
       compared: "I have compared it with the register",
       confirm: "Confirm that it matches the register",
       withdrawHint: "Only this row is withdrawn. To mend it, withdraw it, correct it in the file and load that again.",

@@ -98,7 +98,9 @@ async function findKnownRows(
   const sharedNames = hasPeople ? await loadSharedNames(deps, unitId, stored) : [];
   // A row that was taken back by itself must not return with the same file. Those of a withdrawn list may.
   const standingIds = lists.filter(({ withdrawn }) => !withdrawn).map(({ id }) => id);
-  const rejected = stored.filter((entry) => isVoided(entry) && entry.listed && standingIds.includes(entry.listed.listId));
+  const rejected = stored.filter(
+    (entry) => isVoided(entry) && entry.listed && standingIds.includes(entry.listed.listId),
+  );
 
   const accepted: Candidate[] = [];
   const findCause = async ({ entry }: Candidate): Promise<Omit<LeftOutRow, "row"> | undefined> => {
@@ -108,7 +110,8 @@ async function findKnownRows(
     const duplicate = await findRecordedDuplicate(deps, entry, [...stored, ...accepted.map((one) => one.entry)]);
     const repeated = accepted.find((one) => one.entry.id === duplicate?.entry?.id);
     if (repeated) return { cause: messages.repeats(repeated.row) };
-    if (duplicate) return { cause: messages.causes.recorded, href: duplicate.entry && routes.earlierAward(duplicate.entry.id) };
+    if (duplicate)
+      return { cause: messages.causes.recorded, href: duplicate.entry && routes.earlierAward(duplicate.entry.id) };
 
     const mistake = rejected.find((one) => hasSameFacts(one, entry));
     return mistake && { cause: messages.causes.rejected, href: routes.earlierAward(mistake.id) };
@@ -131,7 +134,10 @@ async function loadSharedNames(deps: PlanDeps, unitId: string, entries: readonly
   ]);
   const people = [
     ...nominations.map(({ nominee }) => nominee),
-    ...[...awards, ...entries.filter((entry) => !isVoided(entry))].map(({ nominee, namesake }) => ({ name: nominee, namesake })),
+    ...[...awards, ...entries.filter((entry) => !isVoided(entry))].map(({ nominee, namesake }) => ({
+      name: nominee,
+      namesake,
+    })),
   ];
   return people.filter(({ namesake }) => namesake !== undefined).map(({ name }) => name);
 }

@@ -27,11 +27,22 @@ type Props = {
 };
 
 /** Asks about each wording, and then shows what would be recorded. Both steps list the rows that are left out. */
-export function PreviewPage({ alliance, register, list, units, questions, leftOut, hasChanged, marksUnanswered }: Props) {
+export function PreviewPage({
+  alliance,
+  register,
+  list,
+  units,
+  questions,
+  leftOut,
+  hasChanged,
+  marksUnanswered,
+}: Props) {
   const { language } = usePageContext();
   const messages = oldRegisterMessages[language];
   const open = questions.filter(({ answer }) => answer === undefined);
-  const errors = marksUnanswered ? open.map(({ field, wording }) => ({ field, message: messages.unanswered(wording) })) : [];
+  const errors = marksUnanswered
+    ? open.map(({ field, wording }) => ({ field, message: messages.unanswered(wording) }))
+    : [];
   const isReady = open.length === 0 && list.count > 0;
   const unitNames = new Map(units.map(({ id, name }) => [id, name]));
 
@@ -39,7 +50,11 @@ export function PreviewPage({ alliance, register, list, units, questions, leftOu
     <Layout title={messages.previewTitle} width="board">
       <ErrorSummary errors={errors} />
       {hasChanged && <Notice kind="warning" title={messages.changed} />}
-      <PageHead title={messages.previewTitle} caption={alliance.name} lead={messages.previewLead(register.rows.length)} />
+      <PageHead
+        title={messages.previewTitle}
+        caption={alliance.name}
+        lead={messages.previewLead(register.rows.length)}
+      />
       <TableNotes notes={register.notes} />
       <LeftOutRows rows={leftOut} />
       <form method="post" enctype="multipart/form-data" action={uploadPath(alliance)}>
@@ -82,7 +97,9 @@ function LeftOutRows({ rows }: { readonly rows: readonly LeftOutRow[] }) {
         ]}
         rows={rows.map(({ row, cause, href }) => ({
           place: messages.place(row),
-          written: [row.name, row.position, row.unit, row.award, row.year, row.number, row.date].filter(Boolean).join(" · "),
+          written: [row.name, row.position, row.unit, row.award, row.year, row.number, row.date]
+            .filter(Boolean)
+            .join(" · "),
           cause: href === undefined ? cause : <a href={href}>{cause}</a>,
         }))}
       />

@@ -32,7 +32,9 @@ export function createRegisterUnitFinder(alliance: Organisation, units: readonly
     ...listFormerNames(unit),
     ...(unit.id === alliance.id ? ownAllianceNames : []),
   ];
-  const find = createUnitFinder([...byId.values()].flatMap((unit) => listNames(unit).map((name) => ({ ...unit, name }))));
+  const find = createUnitFinder(
+    [...byId.values()].flatMap((unit) => listNames(unit).map((name) => ({ ...unit, name }))),
+  );
   return (text) => [...new Set(find(text).map(({ id }) => id))].flatMap((id) => byId.get(id) ?? []);
 }
 
@@ -48,7 +50,10 @@ export function readAwardee(cells: AwardeeCells, findUnits: UnitFinder): Awardee
   const [named, namedToo] = findUnits(bareName);
   const workplaces = [cells.unit, cells.position].flatMap((text) => findUnitsAtEnd(text, findUnits));
   if (namedToo) return "ambiguous-unit";
-  if (named) return workplaces.every(({ id }) => id === named.id) ? { who: "collective", name: named.name, unit: named } : "two-units";
+  if (named)
+    return workplaces.every(({ id }) => id === named.id)
+      ? { who: "collective", name: named.name, unit: named }
+      : "two-units";
 
   // A cooperative that is written without "HTX" must not become a person.
   const isUnitName = findUnitKind(bareName) !== undefined || findUnits(`HTX ${bareName}`).length > 0;
@@ -58,7 +63,11 @@ export function readAwardee(cells: AwardeeCells, findUnits: UnitFinder): Awardee
 }
 
 /** Reads a team or a person, whose own cell may go on with a post and a unit. */
-function readMember(cells: AwardeeCells, workplaces: readonly Organisation[], findUnits: UnitFinder): Awardee | AwardeeProblem {
+function readMember(
+  cells: AwardeeCells,
+  workplaces: readonly Organisation[],
+  findUnits: UnitFinder,
+): Awardee | AwardeeProblem {
   const written = Line.parse(cells.name);
   const inName = splitPosition(withoutEndMarks(written), findUnits);
   const [unit, another] = new Set([...workplaces, ...(inName ? findUnits(inName.unit) : [])]);
@@ -76,7 +85,8 @@ function readMember(cells: AwardeeCells, workplaces: readonly Organisation[], fi
 }
 
 /** A post and its unit may stand in brackets, or end with a full stop. */
-const withoutEndMarks = (text: string): string => text.replace(/(?<=\((?:[^()]* )?(?:HTX|xã|Quỹ|QTD)[^()]*)\)$|\.$/u, "");
+const withoutEndMarks = (text: string): string =>
+  text.replace(/(?<=\((?:[^()]* )?(?:HTX|xã|Quỹ|QTD)[^()]*)\)$|\.$/u, "");
 
 function findUnitsAtEnd(text: string, findUnits: UnitFinder): readonly Organisation[] {
   const ending = splitPosition(withoutEndMarks(text), findUnits)?.unit;
@@ -88,7 +98,10 @@ const postLead =
 
 /** Returns the name in `Lê Văn An - Giám đốc HTX Ao Sen`, if a post or the unit follows it, and no second person. */
 function cutBeforePost(cell: string): string | undefined {
-  const [name, ...rest] = cell.normalize("NFC").split(/\s*[,;(\r\n]\s*|\s[-–]\s?|[-–]\s/u).filter((part) => part !== "");
+  const [name, ...rest] = cell
+    .normalize("NFC")
+    .split(/\s*[,;(\r\n]\s*|\s[-–]\s?|[-–]\s/u)
+    .filter((part) => part !== "");
   const isPostOrUnit = (part: string) => postLead.test(part) || findUnitKind(part) !== undefined;
   return rest.length > 0 && rest.every(isPostOrUnit) ? name : undefined;
 }

@@ -14,8 +14,7 @@ export type WrittenDecision = {
 
 type DecisionCells = Pick<WrittenAward, "date" | "issuer" | "number">;
 
-const writtenDate =
-  /(?<![\d/])(?:\d{1,2} ?(?:[/.-]|tháng) ?\d{1,2} ?(?:[/.-]|năm) ?\d{4}|\d{4}-\d\d-\d\d)(?![\d/])/giu;
+const writtenDate = /(?<![\d/])(?:\d{1,2} ?(?:[/.-]|tháng) ?\d{1,2} ?(?:[/.-]|năm) ?\d{4}|\d{4}-\d\d-\d\d)(?![\d/])/giu;
 const shortYearDate = /(?<![\d/])\d{1,2}[/.-]\d{1,2}(?:[/.-]\d{1,3})?(?![\d/])/u;
 const dateLead = /(?<!\p{L})(?:(?:ký|ban hành) )?ng[àa]y(?!\p{L}):?/giu;
 const numberLead = /^(?:(?:quyết định|quyet dinh|q[đd]|số|so)(?!\p{L})[\s.:]*)+/iu;

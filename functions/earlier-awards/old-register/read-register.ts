@@ -5,7 +5,10 @@ import { readRegisterSheets, type RegisterReading } from "./read-sheets.rules.ts
 import { collectivesTable, registerTable } from "./register-table.rules.ts";
 
 /** Reads the rows of an uploaded register as they are written, or says why it cannot. */
-export async function readRegister(deps: Pick<Deps, "readTable">, readUpload: ParsedRequest["readUpload"]): Promise<RegisterReading> {
+export async function readRegister(
+  deps: Pick<Deps, "readTable">,
+  readUpload: ParsedRequest["readUpload"],
+): Promise<RegisterReading> {
   const opened = await openUploadedTable(deps, readUpload, [registerTable, collectivesTable], { readsAllSheets: true });
   if (opened.outcome !== "read") return { refusal: opened, sheet: "", notes: [] };
 

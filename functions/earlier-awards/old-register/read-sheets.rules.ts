@@ -29,18 +29,24 @@ export function readRegisterSheets(tables: readonly NamedTable[]): RegisterReadi
   const skipped = sheets.filter(({ reading }) => reading.outcome === "empty" || reading.outcome === "no-heads");
   const registers = sheets.filter((sheet) => !skipped.includes(sheet));
 
-  const refused = registers.length > 0 ? registers.find(({ reading }) => reading.outcome !== "read") : findNearest(sheets);
+  const refused =
+    registers.length > 0 ? registers.find(({ reading }) => reading.outcome !== "read") : findNearest(sheets);
   if (refused && refused.reading.outcome !== "read")
     return { refusal: refused.reading, sheet: refused.label, notes: refused.reading.notes };
 
   const rows = registers.flatMap(({ table, label, spec, reading }) =>
-    reading.outcome === "read" ? toWrittenAwards(table, spec, reading.rows).map((row) => ({ ...row, sheet: label })) : [],
+    reading.outcome === "read"
+      ? toWrittenAwards(table, spec, reading.rows).map((row) => ({ ...row, sheet: label }))
+      : [],
   );
   if (rows.length === 0) return { refusal: { outcome: "empty" }, sheet: "", notes: [] };
   if (rows.length > maxListedAwards) return { refusal: { outcome: "too-many" }, sheet: "", notes: [] };
 
   const notes = [
-    ...buildNote("sheets-without-header", skipped.flatMap(({ label, reading }) => (reading.outcome === "no-heads" ? { at: "", text: label } : []))),
+    ...buildNote(
+      "sheets-without-header",
+      skipped.flatMap(({ label, reading }) => (reading.outcome === "no-heads" ? { at: "", text: label } : [])),
+    ),
     ...registers.flatMap(({ label, reading }) => reading.notes.map((note) => placeNote(note, label))),
   ];
   return { rows, notes };
@@ -58,7 +64,10 @@ const placeNote = (note: TableNote, sheet: string): TableNote =>
 /** An unknown column that may hold people's names. Their awards would pass for their units'. */
 const mayHeadPeople = /\b(?:ten|ca nhan|doi tuong|nguoi (?!ky|dai dien)|ong|can bo|thanh vien)/u;
 
-function readSheet(table: Table): { readonly spec: TableSpec<RegisterColumn>; readonly reading: TableReading<RegisterColumn> } {
+function readSheet(table: Table): {
+  readonly spec: TableSpec<RegisterColumn>;
+  readonly reading: TableReading<RegisterColumn>;
+} {
   const mixed = { spec: registerTable, reading: readRowsByHeader(table, registerTable) };
   if (mixed.reading.outcome !== "no-heads") return mixed;
 
@@ -66,7 +75,8 @@ function readSheet(table: Table): { readonly spec: TableSpec<RegisterColumn>; re
   const mayListPeople = (row: RegisterRow) =>
     row.text("position") !== "" ||
     row.listUnread().some(({ heading }) => heading === "" || mayHeadPeople.test(normaliseForSearch(heading)));
-  const isOfCollectives = reading.outcome === "read" ? !reading.rows.some(mayListPeople) : reading.outcome !== "no-heads";
+  const isOfCollectives =
+    reading.outcome === "read" ? !reading.rows.some(mayListPeople) : reading.outcome !== "no-heads";
   return isOfCollectives ? { spec: collectivesTable, reading } : mixed;
 }
 
@@ -89,7 +99,12 @@ function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, rea
       date: readStoredDay(row.cell("date")) ?? text("date"),
       issuer: text("issuer"),
       headings: cut(headings.filter((heading) => heading !== "" && readStatedYear(heading) === undefined).join(", ")),
-      remarks: cut(row.listUnread().map((cell) => cell.text).join("; ")),
+      remarks: cut(
+        row
+          .listUnread()
+          .map((cell) => cell.text)
+          .join("; "),
+      ),
     };
   });
 }

@@ -22,7 +22,15 @@ const combine = (...parts: readonly (readonly string[])[]): string[] =>
 
 const awarded = ["", "được khen", "được khen thưởng", "khen thưởng"];
 const decision = combine(["quyết định", "QĐ", "của quyết định"], ["", "khen thưởng", "công nhận"]);
-const numberAndDate = ["Số", "Số hiệu", "Số, ký hiệu", "Số, ngày", "Số, ngày ký", "Số, ngày, tháng", "Số, ngày, tháng, năm"];
+const numberAndDate = [
+  "Số",
+  "Số hiệu",
+  "Số, ký hiệu",
+  "Số, ngày",
+  "Số, ngày ký",
+  "Số, ngày, tháng",
+  "Số, ngày, tháng, năm",
+];
 const day = ["Ngày ký", "Ngày ban hành", "Ngày, tháng", "Ngày, tháng, năm", "Ngày, tháng, năm ban hành"];
 
 /** An office's register of awards, with the headings that offices use instead of the template's. */
@@ -57,13 +65,24 @@ export const registerTable: TableSpec<RegisterColumn> = {
     award: {
       title: heads.award,
       aliases: combine(
-        ["Hình thức", "Danh hiệu", "Loại hình", "Danh hiệu, hình thức", "Hình thức, danh hiệu", "Danh hiệu thi đua, hình thức"],
+        [
+          "Hình thức",
+          "Danh hiệu",
+          "Loại hình",
+          "Danh hiệu, hình thức",
+          "Hình thức, danh hiệu",
+          "Danh hiệu thi đua, hình thức",
+        ],
         [...awarded, "khen", "KT", "thi đua"],
       ).filter((heading) => heading.trim() !== "Loại hình"),
       fallbacks: ["Khen thưởng", "Loại khen thưởng", "Loại khen"],
     },
     // As an alias, "Năm" would make the group heading "Năm 2023" a second row of the header.
-    year: { title: heads.year, aliases: ["Năm xét", "Năm thi đua", "Năm thành tích"], fallbacks: ["Năm", ...combine(["Năm"], [...awarded.slice(1), "khen"])] },
+    year: {
+      title: heads.year,
+      aliases: ["Năm xét", "Năm thi đua", "Năm thành tích"],
+      fallbacks: ["Năm", ...combine(["Năm"], [...awarded.slice(1), "khen"])],
+    },
     number: {
       title: heads.number,
       aliases: [
@@ -81,7 +100,10 @@ export const registerTable: TableSpec<RegisterColumn> = {
     },
     issuer: {
       title: heads.issuer,
-      aliases: combine(["Cơ quan"], ["khen", "khen thưởng", "tặng", "quyết định", "ra quyết định", "ban hành quyết định"]),
+      aliases: combine(
+        ["Cơ quan"],
+        ["khen", "khen thưởng", "tặng", "quyết định", "ra quyết định", "ban hành quyết định"],
+      ),
       fallbacks: combine(["Cấp"], ["", "khen", "khen thưởng", "tặng", "quyết định", "ban hành"]),
     },
   },

@@ -40,15 +40,24 @@ export async function uploadRegister(deps: UploadDeps, request: SignedInRequest)
   const alliances = await listManagedAlliances(deps, request);
   const alliance = chooseAlliance(alliances, request);
   if (!alliance) return htmlReply(pageContext, ChooseAlliancePage, { alliances }, method === "GET" ? 200 : 422);
-  if (method === "GET") return htmlReply(pageContext, UploadRegisterPage, { alliance, lists: await listOwnLists(deps, alliance) });
+  if (method === "GET")
+    return htmlReply(pageContext, UploadRegisterPage, { alliance, lists: await listOwnLists(deps, alliance) });
 
   const register = form.has("register") ? parseCarriedRegister(form) : await readRegister(deps, request.readUpload);
   if ("refusal" in register)
-    return htmlReply(pageContext, UploadRegisterPage, { alliance, lists: await listOwnLists(deps, alliance), ...register }, 422);
+    return htmlReply(
+      pageContext,
+      UploadRegisterPage,
+      { alliance, lists: await listOwnLists(deps, alliance), ...register },
+      422,
+    );
   return retryOnConflict(() => previewOrSave(deps, request, alliance, register));
 }
 
-async function listManagedAlliances({ clock, registry }: UploadDeps, { viewer }: SignedInRequest): Promise<Organisation[]> {
+async function listManagedAlliances(
+  { clock, registry }: UploadDeps,
+  { viewer }: SignedInRequest,
+): Promise<Organisation[]> {
   const today = toLocalDate(clock.now());
   const alliances = await registry.listAlliances();
   return alliances.filter(
@@ -56,10 +65,15 @@ async function listManagedAlliances({ clock, registry }: UploadDeps, { viewer }:
   );
 }
 
-function chooseAlliance(alliances: readonly Organisation[], { pageContext, query }: SignedInRequest): Organisation | undefined {
+function chooseAlliance(
+  alliances: readonly Organisation[],
+  { pageContext, query }: SignedInRequest,
+): Organisation | undefined {
   const id = query.get("alliance");
   if (id === null)
-    return alliances.length === 1 ? alliances[0] : alliances.find(({ province }) => province === pageContext.ownAlliance?.province);
+    return alliances.length === 1
+      ? alliances[0]
+      : alliances.find(({ province }) => province === pageContext.ownAlliance?.province);
 
   const alliance = alliances.find((one) => one.id === id);
   if (!alliance) throw new NotFound("The alliance was not found among those of the viewer");
@@ -93,7 +107,14 @@ async function previewOrSave(
   if (shown) return seeOther(routes.oldAwardList(shown.id));
 
   const { language } = pageContext;
-  const plan = await planList(deps, { alliance, lists, rows: register.rows, answers: form, by: viewer.person, language });
+  const plan = await planList(deps, {
+    alliance,
+    lists,
+    rows: register.rows,
+    answers: form,
+    by: viewer.person,
+    language,
+  });
   const { list, questions } = plan;
   const isAnswered = questions.every(({ answer }) => answer !== undefined);
   if (!isAnswered || list.count === 0 || list.digest !== seen) {

@@ -82,7 +82,9 @@ export function ChooseAlliancePage({ alliances }: { readonly alliances: readonly
   return (
     <Layout title={messages.title}>
       <PageHead title={messages.title} lead={alliances.length > 0 ? messages.chooseAlliance : messages.noAlliance} />
-      {alliances.length > 0 && <LinkList items={alliances.map((one) => ({ href: uploadPath(one), title: one.name }))} />}
+      {alliances.length > 0 && (
+        <LinkList items={alliances.map((one) => ({ href: uploadPath(one), title: one.name }))} />
+      )}
     </Layout>
   );
 }

@@ -50,7 +50,8 @@ export function withdrawList(deps: ListDeps, request: ListRequest): Promise<Repl
       form: reasonForm(pageContext.language),
       render: (state) => AwardListPage({ list, rows, form: state }),
       save: async ({ reason }, posted) => {
-        if (rows.some(({ isBarred }) => isBarred)) return htmlReply(pageContext, AwardListPage, { list, rows, form: posted }, 409);
+        if (rows.some(({ isBarred }) => isBarred))
+          return htmlReply(pageContext, AwardListPage, { list, rows, form: posted }, 409);
         await recordWithdrawal(deps, request, list, { seat, reason });
         return path;
       },
@@ -63,7 +64,9 @@ async function loadOwnList(deps: ListDeps, { viewer, params }: ListRequest) {
   const list = id === undefined ? undefined : await deps.earlierAwards.findList(id);
   const reviewerSeats = viewer.seats.filter(({ role }) => role === "reviewer");
   const seat =
-    list && (findAllianceManagerSeat(viewer, list.allianceId) ?? (await findSuccessorSeat(deps, reviewerSeats, list.allianceId)));
+    list &&
+    (findAllianceManagerSeat(viewer, list.allianceId) ??
+      (await findSuccessorSeat(deps, reviewerSeats, list.allianceId)));
   if (!list || !seat) throw new NotFound("The viewer's alliance has no such list of awards");
   return { list, seat };
 }
@@ -90,9 +93,16 @@ async function recordWithdrawal(
   const withdrawn = { by: viewer.person, at: deps.clock.now(), reason, actor: actorFromSeat(seat) };
   const next = { ...list, state: "withdrawing", withdrawn } as const;
   const authorIds = [list.entered.by.id].filter((id) => id !== viewer.person.id);
-  const authors = await loadPeopleWho(deps, authorIds, (one) => findAllianceManagerSeat(one, list.allianceId) !== undefined);
+  const authors = await loadPeopleWho(
+    deps,
+    authorIds,
+    (one) => findAllianceManagerSeat(one, list.allianceId) !== undefined,
+  );
 
-  await deps.earlierAwards.saveList(next, authors.map((to) => listWithdrawnMail(next, to, deps.publicUrl)));
+  await deps.earlierAwards.saveList(
+    next,
+    authors.map((to) => listWithdrawnMail(next, to, deps.publicUrl)),
+  );
   await finishAwardList(deps, list.id, requestBudgetSeconds);
 }
 

@@ -16,13 +16,15 @@ const messages = {
   },
   "take-over": {
     subject: "Cần xác nhận thay khen thưởng trước đây",
-    body: (proof: string) => `Khai báo này đã quá hạn mà chưa được trả lời. Xin ông/bà đối chiếu với ${proof} và trả lời thay.`,
+    body: (proof: string) =>
+      `Khai báo này đã quá hạn mà chưa được trả lời. Xin ông/bà đối chiếu với ${proof} và trả lời thay.`,
   },
   "passed-on": {
     subject: "Khai báo chậm, đã chuyển người khác xác nhận",
     // Without the body, the subject reads as if the author had been late.
     summary: "Khai báo khen thưởng trước đây chưa được trả lời đúng hạn, nên đã chuyển người khác xác nhận.",
-    body: () => "Khai báo của ông/bà chưa được trả lời đúng hạn, nên đã được chuyển cho người khác xác nhận thay. Ông/bà không cần làm gì thêm.",
+    body: () =>
+      "Khai báo của ông/bà chưa được trả lời đúng hạn, nên đã được chuyển cho người khác xác nhận thay. Ông/bà không cần làm gì thêm.",
   },
 };
 

@@ -169,5 +169,7 @@ export function splitPosition(text: string, findUnits: UnitFinder): Pick<ListRow
 
   const position = text.slice(0, start.index).replace(linkToUnit, "");
   // "Liên hiệp HTX Nam Yang" is another unit than "HTX Nam Yang".
-  return /\b(?:lien hiep(?: cac)?|lh)$/u.test(normaliseUnitName(position)) ? undefined : { position, unit: text.slice(start.index) };
+  return /\b(?:lien hiep(?: cac)?|lh)$/u.test(normaliseUnitName(position))
+    ? undefined
+    : { position, unit: text.slice(start.index) };
 }

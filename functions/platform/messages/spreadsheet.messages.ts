@@ -132,7 +132,8 @@ export const spreadsheetMessages = defineMessages({
         "Cells that look like a formula's placeholder, read as they are. If one should be empty, clear it and upload again",
       "hidden-sheets": "Hidden sheets, not read",
       "other-sheets": "Other sheets, not read",
-      "sheets-without-header": "Sheets that lack a required column, not read. To have one read, head it as in the template",
+      "sheets-without-header":
+        "Sheets that lack a required column, not read. To have one read, head it as in the template",
       "hidden-rows": "Hidden or filtered rows, not read",
       "struck-rows": "Rows whose name is struck out, not read",
       "struck-cells": "Struck-out text in cells, not read",

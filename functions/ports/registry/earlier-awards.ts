@@ -1,6 +1,6 @@
 import type { AwardList, AwardListSummary } from "#schemas/earlier-awards/award-list.ts";
-import type { Mail } from "#schemas/messaging/mail.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { SeatEventFacts } from "#schemas/registry/seat-event-facts.ts";
 import type { SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";

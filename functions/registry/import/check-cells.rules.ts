@@ -1,5 +1,5 @@
-import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import { stripGroupNumber } from "#functions/platform/pure/tables/groups.ts";
+import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 import { isRegistrationNumber } from "../organisations/duplicate-unit.rules.ts";

@@ -10,11 +10,7 @@ import { checkDuplicates } from "./check-duplicates.rules.ts";
 import { type IdentityQuestion, identifyUnit, type RowIdentity } from "./identify-unit.rules.ts";
 import { mergeRow } from "./merge-row.rules.ts";
 import { isOtherKind } from "./other-kinds.rules.ts";
-import {
-  type ReportError,
-  type SheetRow,
-  type InvalidSheetCell,
-} from "./read-sheet.rules.ts";
+import { type ReportError, type SheetRow, type InvalidSheetCell } from "./read-sheet.rules.ts";
 import { type RegistrySnapshot, type SheetContext, buildSheetContext } from "./sheet-lookups.rules.ts";
 import { type NewOfficer, validateOfficers } from "./sheet-officers.rules.ts";
 

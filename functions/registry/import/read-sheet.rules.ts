@@ -1,6 +1,6 @@
-import { readStoredDay } from "#functions/platform/pure/tables/sheet-dates.ts";
 import type { Group } from "#functions/platform/pure/tables/groups.ts";
 import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
+import { readStoredDay } from "#functions/platform/pure/tables/sheet-dates.ts";
 import type { TableCell } from "#schemas/documents/table.ts";
 import { Line } from "#schemas/primitives.ts";
 import { readPersonName } from "#schemas/values/person-name.ts";

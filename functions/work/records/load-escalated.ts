@@ -1,5 +1,5 @@
-import { findBatchId } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { ListedWork, Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { findBatchId } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import { listWork } from "../kinds.rules.ts";
 import { loadObjectionWork } from "./load-blocked-work.ts";
@@ -70,8 +70,7 @@ async function loadWork(
         registry.findOrganisation(unitId),
       ]);
       const batchId = entry?.state === "waiting" ? undefined : entry && findBatchId(entry);
-      const record =
-        batchId === undefined ? entry && unit && { entry, unit } : await findNextOfBatch(deps, batchId);
+      const record = batchId === undefined ? entry && unit && { entry, unit } : await findNextOfBatch(deps, batchId);
       return record ? listWork(type, { ...record, allianceId }, now) : [];
     }
   }

@@ -11,6 +11,7 @@ import { correctAnswer } from "./answers.ts";
 import { submitAtClosing } from "./closing-night.ts";
 import { completeDossier, nominate } from "./dossiers.ts";
 import { openHome, pressButton, sendsEmail, standingKinds } from "./home.ts";
+import { loadOldRegister } from "./old-register.ts";
 import { filePaper, replacePaper } from "./papers.ts";
 import type { Play } from "./play.ts";
 import { followRemedies } from "./remedies.ts";
@@ -58,6 +59,8 @@ export async function perform(play: Play, move: Exclude<Move, MoveOf<"finish">>)
       return correctAnswer(play);
     case "correct-score":
       return correctScore(play, move);
+    case "load-old-register":
+      return loadOldRegister(play, move.alliance);
     case "freeze-awardee":
       return freezeAwardee(play);
     case "roll-call":

@@ -55,6 +55,7 @@ const Action = z.discriminatedUnion("move", [
   z.object({ move: z.literal("replace-paper") }),
   z.object({ move: z.literal("correct-answer") }),
   z.object({ move: z.literal("correct-score"), who: Who, unit: z.string() }),
+  z.object({ move: z.literal("load-old-register"), alliance: z.string() }),
   z.object({ move: z.literal("freeze-awardee") }),
   z.object({ move: z.literal("roll-call") }),
   z.object({ move: z.literal("finish") }),

@@ -20,7 +20,8 @@ const disturbing =
   /^\/(receipts|nominees|verify)|(freeze|duplicate|withdraw|refuse|replace|cancel|end|scale|stand-in|amend.*|questions|deputy|correct-score)$|mergers/;
 
 /** The pages that enter or correct an award, begin a dossier or a campaign, register a unit or commend by list. */
-const newWork = /^\/(units\/[^/]+\/earlier-awards|(nominations|nominations\/lists|campaigns)\/new|join)\b|[?&]commend=/;
+const newWork =
+  /^\/(units\/[^/]+\/earlier-awards|(nominations|nominations\/lists|campaigns)\/new|join|province\/old-awards)\b|[?&]commend=/;
 
 const sendingBack: Intent = { isDutiful: true, fields: { action: ["return"], reason: ["Không đủ điều kiện (mẫu)."] } };
 

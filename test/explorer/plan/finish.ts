@@ -74,7 +74,8 @@ export async function* planFinish(world: World, chooser: Chooser): AsyncGenerato
 function describeProgress(world: World, waitingIds: ReadonlySet<string>): string {
   const counted = listUnfinished(world).filter((one) => {
     const wasWaiting = [one.id, ...one.nominationIds].some((id) => waitingIds.has(id));
-    const isLineOfAnswer = world.records.find("earlierAward", one.id)?.source !== undefined;
+    const entry = world.records.find("earlierAward", one.id);
+    const isLineOfAnswer = (entry?.source ?? entry?.listed) !== undefined;
     // A proposal is the remedy of a stall, and would lapse during a long wait.
     return (wasWaiting || isLineOfAnswer || one.kind === "proposal") && !isFutileDraft(world, one);
   });

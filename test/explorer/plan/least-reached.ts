@@ -63,6 +63,7 @@ function listEntries(world: World, chooser: Chooser, route: string): Sighting[] 
     meetings: latest(records.all("meeting"))?.id,
     submissions: latest(records.all("submission"))?.id,
     "earlier-awards": latest(records.all("earlierAward"))?.id,
+    province: records.all("earlierAward").findLast(({ listed }) => listed)?.listed?.listId,
   };
   const group = latest(records.all("cluster"))?.id;
   const values: Record<string, string | number | undefined> = {

@@ -405,6 +405,7 @@ const scenes: Record<string, Scene> = {
   aftermath: aftermathScene,
   closingNight: closingNightScene,
   duplicate: duplicateScene,
+  oldRegister: () => [[{ move: "load-old-register", alliance: dakLak }]],
   blockedDecision: blockedDecisionScene,
   colleagues: colleaguesScene,
 };

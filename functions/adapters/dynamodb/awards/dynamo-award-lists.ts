@@ -18,7 +18,8 @@ export const createAwardListMethods = (table: WorkTable, clock: Clock): AwardLis
     const pending: unknown = JSON.parse(inflateRawSync(Buffer.from(row.pending, "base64")).toString());
     return { ...row, pending: AwardList.shape.pending.parse(pending) };
   },
-  listLists: (allianceId) => table.queryAll(AwardListSummary, { partition: entryKeys.awardListSummary(allianceId, "").PK }),
+  listLists: (allianceId) =>
+    table.queryAll(AwardListSummary, { partition: entryKeys.awardListSummary(allianceId, "").PK }),
   saveList: async (list, mails = []) => {
     const { id, allianceId, state, version } = list;
     const at = clock.now();

@@ -1,4 +1,3 @@
-import { createAwardListMethods } from "./dynamo-award-lists.ts";
 import type { EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -14,6 +13,7 @@ import { entryKeys } from "../registry/entry-keys.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { createAwardListMethods } from "./dynamo-award-lists.ts";
 import { listAwardHistory } from "./dynamo-past-awards.ts";
 import { buildRegisterKeys } from "./register-keys.ts";
 

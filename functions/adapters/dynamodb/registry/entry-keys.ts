@@ -9,7 +9,10 @@ export const entryKeys = {
   }),
   earlierAwardOwner: (id: string): ItemKey => ({ PK: `AWARD-ENTRY#${id}`, SK: "OWNER" }),
   awardList: (id: string): ItemKey => ({ PK: `AWARD-LIST#${id}`, SK: "LIST" }),
-  awardListSummary: (allianceId: string, id: string): ItemKey => ({ PK: `AWARD-LISTS#${allianceId}`, SK: `LIST#${id}` }),
+  awardListSummary: (allianceId: string, id: string): ItemKey => ({
+    PK: `AWARD-LISTS#${allianceId}`,
+    SK: `LIST#${id}`,
+  }),
   /** The partition of the index `byQueue`. */
   queueOfEarlierAwards: (state: string): string => `AWARD-ENTRIES#${state}`,
   /** One partition for all, since there are few. */

@@ -31,6 +31,15 @@ export const ofPapers: Disturbances = {
       return [send(reviewer, path, { reason: ["Ghi nhầm (mẫu)."], ...change })];
     },
   ],
+  "withdraw a list of old awards": [
+    30,
+    ({ world: { records }, waiting, reviewer }) => {
+      const listId = records.find("earlierAward", waiting.id)?.listed?.listId;
+      return (
+        listId !== undefined && [send(reviewer, `/province/old-awards/${listId}`, { reason: ["Nạp nhầm (mẫu)."] })]
+      );
+    },
+  ],
   "correct a filed number": [
     20,
     ({ world: { records }, chooser, waiting, reviewer }) => {

@@ -45,16 +45,20 @@ const reason = "Nạp nhầm sổ";
 const merit = "Bằng khen của Chủ tịch Ủy ban nhân dân tỉnh";
 const three = ["Lê Văn An", "Lê Văn Ba", "Lê Văn Chín"];
 
-const aRow = (name: string, award = merit, unit = unitName) => `${name};${unit};${award};2020;12/QĐ-UBND ngày 18/01/2021`;
+const aRow = (name: string, award = merit, unit = unitName) =>
+  `${name};${unit};${award};2020;12/QĐ-UBND ngày 18/01/2021`;
 const aFile = (rows = three.map((name) => aRow(name))) => ["Họ và tên;Đơn vị;Hình thức;Năm;Số QĐ", ...rows].join("\n");
 
 async function upload(file: string, who: Viewer = lan) {
-  const readUpload = () => Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() } as const);
+  const readUpload = () =>
+    Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() } as const);
   return parsePage(await uploadRegister(deps, { ...visitProvince(who, { form: {} }), readUpload }));
 }
 
 const send = async (preview: Page, fields: Fields, who: Viewer = lan) =>
-  parsePage(await uploadRegister(deps, visitProvince(who, { form: { register: preview.hidden("register"), ...fields } })));
+  parsePage(
+    await uploadRegister(deps, visitProvince(who, { form: { register: preview.hidden("register"), ...fields } })),
+  );
 const readSeen = (preview: Page) => preview.forms[0]!.querySelector("[name=seen]")!.getAttribute("value")!;
 const save = (preview: Page, fields: Fields = {}) => send(preview, { seen: readSeen(preview), ...fields });
 
@@ -68,14 +72,17 @@ const act = (who: Viewer, id: string | undefined, action: string, fields: Fields
 const confirmAll = (who: Viewer, id: string | undefined) => act(who, id, "confirm", { together: "yes" });
 const openList = async (who: Viewer, id: string, form?: Fields) =>
   parsePage(await withdrawList(deps, visitProvince(who, { params: { id }, form })));
-const listStates = async () => (await deps.earlierAwards.listByOrganisation(unitId)).map(({ state }) => state).toSorted();
+const listStates = async () =>
+  (await deps.earlierAwards.listByOrganisation(unitId)).map(({ state }) => state).toSorted();
 const listTasks = async (who: Viewer) =>
   (await loadTasks(deps, who)).rows.filter(({ kind }) => kind === "earlierAward").flatMap(({ tasks }) => tasks);
 const listHistory = (name: string) => loadPastAwards(deps, { kind: "individual", name, organisationId: unitId });
 
 async function listDifferences() {
   const confirmed = await deps.earlierAwards.listByState("confirmed");
-  return checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher).flatMap(({ differences }) => differences);
+  return checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher).flatMap(
+    ({ differences }) => differences,
+  );
 }
 
 /** Lets the next request die when it has saved so many entries. */
@@ -106,11 +113,16 @@ describe("the preview", () => {
     expect(changed.text).toContain("danh sách đã khác lần xem trước");
 
     await save(shown, { [field!]: "MERIT_PROVINCE" });
-    expect(await deps.earlierAwards.listByOrganisation(unitId)).toMatchObject([{ award: "MERIT_PROVINCE" }, { award: "MERIT_PROVINCE" }]);
+    expect(await deps.earlierAwards.listByOrganisation(unitId)).toMatchObject([
+      { award: "MERIT_PROVINCE" },
+      { award: "MERIT_PROVINCE" },
+    ]);
   });
 
   it("lists a repeated row and an unknown unit with their causes", async () => {
-    const { text } = await upload(aFile([aRow("Lê Văn An"), aRow("Ông Lê Văn An"), aRow("Lê Văn Ba", merit, "HTX Bến Cũ")]));
+    const { text } = await upload(
+      aFile([aRow("Lê Văn An"), aRow("Ông Lê Văn An"), aRow("Lê Văn Ba", merit, "HTX Bến Cũ")]),
+    );
     expect(text).toMatch(/Hàng 3 .*Trùng với khen thưởng ở trên\. Hàng 2 Hàng 4 .*không có đơn vị này/u);
     expect(text).toContain("1 khen thưởng sẽ được ghi");
   });
@@ -133,7 +145,11 @@ describe("a loaded list", () => {
   it("is one task, and counts for appraisals, the register, the export and verification once it is confirmed", async () => {
     await load();
     const [task, another] = await listTasks(mai);
-    expect([task?.subject.name, another, await listTasks(lan)]).toEqual(["Các tên trong sổ khen thưởng cũ", undefined, []]);
+    expect([task?.subject.name, another, await listTasks(lan)]).toEqual([
+      "Các tên trong sổ khen thưởng cũ",
+      undefined,
+      [],
+    ]);
     expect(await listHistory("Lê Văn Ba")).toEqual([]);
     const page = parsePage(await showEntry(deps, visitProvince(mai, { params: { id: task!.subject.id } })));
     expect(page.text).toMatch(/Lê Văn Chín.*\(2020\), 12\/QĐ-UBND, 18\/01\/2021\. Hàng 4.*đối chiếu với sổ/u);
@@ -142,9 +158,14 @@ describe("a loaded list", () => {
     await confirmAll(mai, task!.subject.id);
     expect(await listTasks(mai)).toEqual([]);
     expect(await listHistory("Lê Văn Ba")).toMatchObject([{ award: "MERIT_PROVINCE", year: 2020 }]);
-    expect(parsePage(await showRegister(deps, visitProvince(lan, { query: "year=2020" }))).text).toContain("Lê Văn Chín");
+    expect(parsePage(await showRegister(deps, visitProvince(lan, { query: "year=2020" }))).text).toContain(
+      "Lê Văn Chín",
+    );
     const exported = await readEarlierAwards(deps as never, {} as never, "declared", undefined);
-    expect([exported.records, JSON.stringify(exported.entries)]).toEqual([3, expect.stringContaining("Sổ khen thưởng cũ")]);
+    expect([exported.records, JSON.stringify(exported.entries)]).toEqual([
+      3,
+      expect.stringContaining("Sổ khen thưởng cũ"),
+    ]);
     expect(await listDifferences()).toEqual([]);
   });
 

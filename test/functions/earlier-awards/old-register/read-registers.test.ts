@@ -40,20 +40,37 @@ async function check(file: Uint8Array | string) {
     unasked: unasked.length,
     questions: questions.map(({ wording, context: issuer, rows }) => `${wording} (${issuer}) ×${rows.length}`),
     awards: valid.map(({ award: one }) =>
-      [one.organisationId, one.nomineeKind === "individual" ? `@${one.nominee}` : one.nominee, one.award, one.year, one.number, one.date].join("|"),
+      [
+        one.organisationId,
+        one.nomineeKind === "individual" ? `@${one.nominee}` : one.nominee,
+        one.award,
+        one.year,
+        one.number,
+        one.date,
+      ].join("|"),
     ),
     years: valid.map(({ award }) => award.year),
     leftOut: leftOut.map(({ row, cause }) => [row.row, cause]),
   };
 }
 
-const csv = (rows: readonly unknown[][]) => rows.map((row) => row.map((cell) => `"${String(cell ?? "")}"`).join(";")).join("\r\n");
+const csv = (rows: readonly unknown[][]) =>
+  rows.map((row) => row.map((cell) => `"${String(cell ?? "")}"`).join(";")).join("\r\n");
 
 describe("registers as offices keep them", () => {
   const byUnit = [
     ["LIÊN MINH HỢP TÁC XÃ TỈNH", null, null, "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"],
     ["BẢNG TỔNG HỢP KHEN THƯỞNG GIAI ĐOẠN 2021-2024"],
-    ["TT", "Năm", "Đối tượng được khen thưởng", "Chức vụ, đơn vị công tác", "Quyết định", null, "Hình thức", "Cấp khen"],
+    [
+      "TT",
+      "Năm",
+      "Đối tượng được khen thưởng",
+      "Chức vụ, đơn vị công tác",
+      "Quyết định",
+      null,
+      "Hình thức",
+      "Cấp khen",
+    ],
     [null, null, null, null, "Số", "Ngày ký"],
     [1, 2022, "HTX Suối Mơ", null, "15/QĐ-UBND", "10.01.2023", "Bằng khen", "UBND tỉnh"],
     [2, null, null, null, "7/QĐ-LMHTXVN", "ngày 5 tháng 1 năm 2023", "Bằng khen", "LMHTX Việt Nam"],
@@ -88,7 +105,15 @@ describe("registers as offices keep them", () => {
     const header = ["STT", "Họ và tên", "Danh hiệu", "Số, ngày, tháng, năm của quyết định"];
     const { awards, leftOut, notes } = await check(
       writeSheets({
-        "2022": aSheet([header, [1, "Ông Lê Văn An - Giám đốc HTX Suối Mơ", "Chiến sỹ thi đua cơ sở", "Quyết định số 3/QĐ-LM, ngày 04/01/2023"]]),
+        "2022": aSheet([
+          header,
+          [
+            1,
+            "Ông Lê Văn An - Giám đốc HTX Suối Mơ",
+            "Chiến sỹ thi đua cơ sở",
+            "Quyết định số 3/QĐ-LM, ngày 04/01/2023",
+          ],
+        ]),
         "Tập thể": aSheet([
           ["DANH SÁCH KHEN THƯỞNG NĂM 2023"],
           ["Kon Tum, ngày 2 tháng 3 năm 2025"],
@@ -96,7 +121,10 @@ describe("registers as offices keep them", () => {
           [1, "Hợp tác xã Suối Mơ", "Cờ", "Số 8/QĐ - UBND", new Date(2024, 0, 12, 12)],
         ]),
         "Năm 2024": aSheet([header, [1, "Bà Vũ Thị Mơ\nKế toán, Liên minh HTX tỉnh", "GK", "2/QĐ-LM\n(06/01/2025)"]]),
-        "Nháp": aSheet([["Họ và tên", "Ghi chú"], ["Lê Văn Ba", "xem lại"]]),
+        Nháp: aSheet([
+          ["Họ và tên", "Ghi chú"],
+          ["Lê Văn Ba", "xem lại"],
+        ]),
       }),
     );
     expect(leftOut).toEqual([]);
@@ -116,13 +144,19 @@ describe("registers as offices keep them", () => {
   });
 
   it("does not give a unit the awards of people whose column it cannot read", async () => {
-    const file = csv([["Người nhận", "Tên HTX", "Hình thức", "Năm", "Số QĐ"], ["Y Lụa", "HTX Suối Mơ", "GK", 2023, "1/QĐ ngày 2/1/2024"]]);
+    const file = csv([
+      ["Người nhận", "Tên HTX", "Hình thức", "Năm", "Số QĐ"],
+      ["Y Lụa", "HTX Suối Mơ", "GK", 2023, "1/QĐ ngày 2/1/2024"],
+    ]);
     expect(await open(file)).toMatchObject({ refusal: { outcome: "no-heads", missing: ["Tên tập thể, cá nhân"] } });
   });
 
   it("counts the limit of rows over all sheets", async () => {
     const rows = (count: number) =>
-      aSheet([["Họ và tên", "Hình thức", "Số QĐ"], ...Array.from({ length: count }, () => ["HTX Suối Mơ", "GK", "1/QĐ"])]);
+      aSheet([
+        ["Họ và tên", "Hình thức", "Số QĐ"],
+        ...Array.from({ length: count }, () => ["HTX Suối Mơ", "GK", "1/QĐ"]),
+      ]);
     expect(await open(writeSheets({ a: rows(200), b: rows(200) }))).toHaveProperty("rows.length", 400);
     expect(await open(writeSheets({ a: rows(200), b: rows(201) }))).toMatchObject({ refusal: { outcome: "too-many" } });
   });
@@ -160,8 +194,17 @@ describe("the year of a row", () => {
 
 describe("a row", () => {
   const header = ["Họ và tên", "Đơn vị", "Hình thức", "Năm", "Số quyết định", "Ngày ký", "Ghi chú"];
-  const right = { name: "Lê Văn An", unit: "HTX Suối Mơ", award: "GK", year: "2023", number: "4/QĐ", date: "9/1/2024", note: "" };
-  const checkOne = (...rows: Partial<typeof right>[]) => check(csv([header, ...rows.map((row) => Object.values({ ...right, ...row }))]));
+  const right = {
+    name: "Lê Văn An",
+    unit: "HTX Suối Mơ",
+    award: "GK",
+    year: "2023",
+    number: "4/QĐ",
+    date: "9/1/2024",
+    note: "",
+  };
+  const checkOne = (...rows: Partial<typeof right>[]) =>
+    check(csv([header, ...rows.map((row) => Object.values({ ...right, ...row }))]));
 
   it.each<[Partial<typeof right>, string]>([
     [{ unit: "Phó Giám đốc, HTX Suối Mơ" }, "suoi-mo|@Lê Văn An|GK|2023"],
@@ -208,7 +251,9 @@ describe("a row", () => {
 
   it("shares its question with the same wording of the same issuer only", async () => {
     const numbers = ["1/QĐ-UBND", "2/QĐ - UBND", "3/QĐ-LMHTXVN"];
-    const { questions } = await checkOne(...numbers.map((number, index) => ({ award: index ? "Bằng  khen." : "bằng khen", number })));
+    const { questions } = await checkOne(
+      ...numbers.map((number, index) => ({ award: index ? "Bằng  khen." : "bằng khen", number })),
+    );
     expect(questions).toEqual(["bằng khen (QĐ-UBND) ×2", "Bằng khen. (QĐ-LMHTXVN) ×1"]);
   });
 });
