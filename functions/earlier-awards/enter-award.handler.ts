@@ -23,7 +23,7 @@ import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
 import { enterCorrection } from "./correction/enter-correction.ts";
 import { hasSameFacts } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
-import { entryForm, parseDeclaredAward, toAwardFacts, toEntryInput } from "./entry-form.rules.ts";
+import { entryForm, parseDeclaredAward, toEnteredAward, toEntryInput } from "./entry-form.rules.ts";
 import { UnitEntriesPage } from "./entry-lists.page.tsx";
 import { findRecordedDuplicate, listUnitEntries, loadUnitAccess } from "./load-entries.ts";
 
@@ -72,7 +72,14 @@ async function serveEntryForm(deps: EnterAwardDeps, request: EnterAwardRequest):
     render: (state) => UnitEntriesPage({ unit, entries, nominationId, form: state, id }),
     save: (values) => {
       const entered = { by: viewer.person, at };
-      const entry: EarlierAward = { id, ...toAwardFacts(values, unit), files: [], state: "draft", entered, version: 0 };
+      const entry: EarlierAward = {
+        id,
+        ...toEnteredAward(values, unit),
+        files: [],
+        state: "draft",
+        entered,
+        version: 0,
+      };
       return saveEntry(deps, request, entry, entries, { unit, nominationId });
     },
   });

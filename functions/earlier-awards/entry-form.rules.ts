@@ -80,7 +80,7 @@ export function entryForm(language: Language, unitName: string, today: LocalDate
 }
 
 /** Converts the form's values to what an entry says about its award. */
-export const toAwardFacts = (values: ValuesOf<typeof entryForm>, unit: Organisation) => ({
+export const toEnteredAward = (values: ValuesOf<typeof entryForm>, unit: Organisation) => ({
   organisationId: unit.id,
   nomineeKind: toNomineeKind(values.who),
   nominee: values.name ?? values.teamName ?? unit.name,

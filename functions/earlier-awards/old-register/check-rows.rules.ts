@@ -5,7 +5,7 @@ import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { resolveAwardName } from "../earlier-award.rules.ts";
-import { entryForm, toAwardFacts } from "../entry-form.rules.ts";
+import { entryForm, toEnteredAward } from "../entry-form.rules.ts";
 import { oldRegisterMessages, unnamedIssuer } from "./old-register.messages.ts";
 import { type Awardee, readAwardee } from "./read-awardee.rules.ts";
 import { hasMonthFirstDate, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
@@ -140,6 +140,6 @@ function validateAsEntry(read: ReadRow, award: string, { language, today }: Chec
     }),
   );
   return values
-    ? { row, award: toAwardFacts(values, unit) }
+    ? { row, award: toEnteredAward(values, unit) }
     : { row, cause: errors.map(({ message }) => message).join(". ") };
 }

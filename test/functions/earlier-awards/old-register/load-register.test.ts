@@ -161,7 +161,7 @@ describe("a loaded list", () => {
     expect(parsePage(await showRegister(deps, visitProvince(lan, { query: "year=2020" }))).text).toContain(
       "Lê Văn Chín",
     );
-    const exported = await readEarlierAwards(deps as never, {} as never, "declared", undefined);
+    const exported = await readEarlierAwards(deps, {} as never, "declared", undefined);
     expect([exported.records, JSON.stringify(exported.entries)]).toEqual([
       3,
       expect.stringContaining("Sổ khen thưởng cũ"),

@@ -55,7 +55,7 @@ async function check(file: Uint8Array | string) {
 }
 
 const csv = (rows: readonly unknown[][]) =>
-  rows.map((row) => row.map((cell) => `"${String(cell ?? "")}"`).join(";")).join("\r\n");
+  rows.map((row) => row.map((cell) => `"${[cell].join("")}"`).join(";")).join("\r\n");
 
 describe("registers as offices keep them", () => {
   const byUnit = [
