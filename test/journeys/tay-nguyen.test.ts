@@ -228,7 +228,9 @@ it("sends each email once, within 72 columns, with one button and the help line"
     const links = text.match(/https?:\/\/\S+/g)?.filter((link) => link !== season.url).length ?? 0;
     for (const one of bodies) expect(one, subject).toContain(`${season.url}/privacy`);
     // A digest's rows have links of their own, and every footer links to the privacy notice.
-    if (!html.includes("›")) expect(links - 1, subject).toBe(1);
+    // The notice of a ballot has no button, because others may read the mailbox.
+    const buttons = subject.startsWith("Đã nhận phiếu") ? 0 : 1;
+    if (!html.includes("›")) expect(links - 1, subject).toBe(buttons);
     expect(html.split("mso-padding-alt").length - 1, subject).toBeLessThanOrEqual(1);
     expect(text.split("/review/").length - 1, subject).toBeLessThanOrEqual(1);
   }

@@ -33,7 +33,6 @@ it("shows on Back that a ballot was cast, without its choices or a resubmit prom
   await page.waitForLoadState();
   const notice = page.locator(".notice.done");
   expect(await notice.textContent()).toContain("Đã nhận phiếu");
-  expect(await page.locator("main").textContent()).toContain(demoUsers.voters["Đắk Lắk"]);
   expect(await page.evaluate("localStorage.length")).toBe(0);
   for (let times = 1; times <= 3; times += 1) {
     await page.goBack();

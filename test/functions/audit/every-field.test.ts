@@ -46,9 +46,9 @@ const mutate = (value: unknown): unknown => {
   if (typeof value === "number") return value + 1;
   if (typeof value === "boolean") return !value;
   if (Array.isArray(value)) return value.length > 0 ? value.slice(1) : ["x"];
-  // An empty object has nothing to change, and a key that its schema lacks is never read.
+  // An inner empty object is passed over, because a key that its schema lacks is never read.
   const entries = Object.entries(value ?? {}) as [string, unknown][];
-  const [name, part] = entries.find(([, inner]) => JSON.stringify(inner) !== "{}") ?? ["", ""];
+  const [name, part] = entries.find(([, inner]) => JSON.stringify(inner) !== "{}") ?? ["x", ""];
   return { ...Object.fromEntries(entries), [name]: mutate(part) };
 };
 

@@ -136,7 +136,7 @@ it("finds a dossier with the keys of format 19 once the upgrade has replaced the
   expect(await deps.rows("desk")).toEqual([]);
   expect((await deps.home("desk")).headings[0]).toBe("Có hồ sơ đang chờ");
 
-  const dataFormat = dynamoDataFormat({ table, scanner: tableScanner(localConfig.tables.work) });
+  const dataFormat = dynamoDataFormat({ table, clock: deps.clock, scanner: tableScanner(localConfig.tables.work) });
   await dataFormat.writeMarker({ format: 19, writtenBy: "0.18.0", completed: [] });
   await migrateData({ dataFormat }, { version: "0.19.0", firstUpgrade: false });
   expect(await deps.rows("desk")).toEqual([expect.stringContaining("HTX Số 200")]);

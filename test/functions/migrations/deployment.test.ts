@@ -135,12 +135,12 @@ describe.each([1, 2, 4])("an upgrade from format %i", (format) => {
   });
 });
 
-it("scans the table once for each later migration in an upgrade from format 7", async () => {
+it("scans the table only for the later migrations in an upgrade from format 7", async () => {
   await writeMarker(7, "0.6.0");
   const { properties, answer } = thisRelease({ previousFormat: 7 });
   const request = { RequestType: "Create", RequestId: "one", ResourceProperties: properties } as const;
   expect(await answer(request)).toMatchObject({ Status: "SUCCESS" });
-  expect(scans.count).toBe(6);
+  expect(scans.count).toBe(14);
 });
 
 it("continues at the unfinished page in each of Lambda's attempts", async () => {

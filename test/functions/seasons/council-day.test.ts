@@ -80,11 +80,11 @@ describe("the season's form", () => {
 
   it("keeps the day if a post lacks the field", async () => {
     await setDay("10/01/2023");
-    const olderForm = fillServedForm(await send(), { reason, flags: "4" });
-    olderForm.delete("councilMeets");
+    const partialForm = fillServedForm(await send(), { reason, flags: "4" });
+    partialForm.delete("councilMeets");
 
-    expect((await send(olderForm)).status).toBe(303);
-    expect((await send(new URLSearchParams({ reason, closes: "2022-12-30" }))).status).toBe(303);
+    expect((await send(partialForm)).status).toBe(303);
+    expect((await send(new URLSearchParams({ reason, closes: "2022-12-30", warned: "none" }))).status).toBe(303);
     expect(await findDay()).toBe("2023-01-10");
   });
 

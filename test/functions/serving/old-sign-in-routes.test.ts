@@ -54,6 +54,7 @@ it("accepts an old sign-in on exactly these routes", { timeout: 240_000 }, async
       "/earlier-awards/{id} GET",
       "/earlier-awards/{id} POST",
       "/earlier-awards/{id}/files/{file} GET",
+      "/help GET",
       "/help/{role} GET",
       "/nominations GET",
       "/nominations/lists/new GET",

@@ -17,6 +17,7 @@ const settings = {
   PUBLIC_URL: "https://suyton.example/",
   MAIL_FROM: "Suy Tôn <thu@suyton.example>",
   TRUSTED_PROXIES: "127.0.0.1,::1",
+  SEAL_MODE: "external",
 };
 
 const prepare = (SMTP_URL: string, dataDir: string, port = 0) =>
@@ -108,8 +109,9 @@ it("needs the mail server for the first start only", async () => {
 
 it.each([
   [{ SUY_TON_SYSTEM_NODE: "20.20.2" }, [[expect.stringMatching(/has Node 20\.20\.2.*install the latest Node 24/u)]]],
+  [{ SEAL_MODE: "" }, [[expect.stringContaining("the office signs each decision")]]],
   [{}, []],
-])("starts with %j, and warns only if it runs on the package's own Node", async (env, warnings) => {
+])("starts with %j, and warns only of the package's own Node or an unchosen seal", async (env, warnings) => {
   await using inbox = await startSmtpInbox();
   using printed = vi.spyOn(console, "error").mockImplementation(() => undefined);
   const dataDir = await createTestFolder();

@@ -92,7 +92,7 @@ export async function prepareServerMode(
   if (existsSync(mailbox) && readdirSync(mailbox).length > 0)
     console.error(`suy-ton: ${mailbox} holds the emails of a trial, with their links: delete it`);
 
-  // Before 0.19.0, such a server used the sample seal.
+  // An operator who upgrades may expect the sample seal.
   if (!env["SEAL_MODE"] && !env["SEAL_DIR"] && !env["PROVINCE"])
     console.error("suy-ton: SEAL_MODE is not set, so the office signs each decision, and no sample seal is used");
 

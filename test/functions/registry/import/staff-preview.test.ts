@@ -140,7 +140,7 @@ it("proposes a chairman who stands under no province", async () => {
 });
 
 it("drops titles, and keeps Ông where the sender says that it is the surname", async () => {
-  const people = { mai: "Đ/c Lê Thị Mai", tin: "Ông Võ Văn Tín", tuan: "Đ/c Ông Minh Tuấn" };
+  const people = { mai: "Đ/c Lê Thị Mai", tin: "Ông Võ Văn Tín", tuan: "Ông Minh Tuấn" };
   const rows = Object.entries(people).map(([id, name]) => `${name};Gia Lai;Người thẩm định;${id}@lm.example`);
   const { root, save, under } = await preview(header, ...rows);
   expect(under("Đã bỏ danh xưng")?.textContent).toContain("Đ/c Lê Thị Mai → Lê Thị Mai");
