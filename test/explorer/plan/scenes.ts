@@ -82,7 +82,11 @@ export const correctScore = (who: string, id: string): Move =>
 /** A score is corrected, and the bloc's leader tries to vote before anybody has confirmed it. */
 const scoreScene: Scene = (world, chooser) => {
   const { season, units, reviewer } = pickProvince(world, chooser, "FLAG_PROVINCE");
-  const unit = units.find(({ id }) => groupOf(world, id) && !hasNomination(world, id, season, "FLAG_PROVINCE"))?.id;
+  // Points on a scale cannot be corrected.
+  const scaled = new Set(world.records.all("scale").map(({ clusterId }) => clusterId));
+  const unit = units
+    .filter(({ id }) => !hasNomination(world, id, season, "FLAG_PROVINCE"))
+    .find(({ id }) => groupOf(world, id) && !scaled.has(groupOf(world, id)!.id))?.id;
   const bloc = unit === undefined ? undefined : groupOf(world, unit);
   if (unit === undefined || !bloc) return [];
   return [
