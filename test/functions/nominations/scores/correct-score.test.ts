@@ -7,6 +7,7 @@ import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { buildExportedHistory } from "#functions/reports/export/history.rules.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.handler.ts";
 import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.handler.ts";
+import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { loadWaits } from "#functions/work/stalls/load-waits.ts";
@@ -237,7 +238,11 @@ describe("a score", () => {
 
   it("is locked by a vote that overtakes its correction", async () => {
     await start();
-    const save = after(() => deps.openVote("can-bo-1", [1, 2]), deps.nominations.save);
+    // Without the invitations, whose write to the nomination would stop the correction anyway.
+    const fields = { id: deps.sessionId, step: "open", title: "Bình xét", date: "16/10/2022", time: "17:00" };
+    const form = { ...fields, nominations: id, keptReason: "Xét ở phiên sau" };
+    const open = () => openSessionRoute(deps, deps.request("can-bo-1", deps.openPath, form));
+    const save = after(open, deps.nominations.save);
     await expectLocked({ ...withOnlyLan(), nominations: { ...deps.nominations, save } });
   });
 
