@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
+import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
 import { correctScore } from "#functions/nominations/scores/correction/correct-score.handler.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
@@ -238,7 +239,8 @@ describe("a score", () => {
 
   it("is locked by a vote that overtakes its correction", async () => {
     await start();
-    // Without the invitations, whose write to the nomination would stop the correction anyway.
+    // Noting concerns and inviting voters write to the nomination, which would stop the correction anyway.
+    await refreshConcerns(deps, [await deps.findNomination(1)]);
     const fields = { id: deps.sessionId, step: "open", title: "Bình xét", date: "16/10/2022", time: "17:00" };
     const form = { ...fields, nominations: id, keptReason: "Xét ở phiên sau" };
     const open = () => openSessionRoute(deps, deps.request("can-bo-1", deps.openPath, form));
