@@ -4,13 +4,13 @@ import type { EarlierAward } from "./earlier-award.ts";
 /** Builds the waiting entry of a list's row. */
 export const toListedEntry = (
   { id: listId, entered }: Pick<AwardList, "entered" | "id">,
-  { sheet, row, ...facts }: ListedAward,
+  { sheet, row, wording, ...facts }: ListedAward,
   { isFirst = false } = {},
 ): EarlierAward => ({
   ...facts,
   files: [],
   state: "waiting",
-  listed: { listId, sheet, row, isFirst },
+  listed: { listId, sheet, row, wording, isFirst },
   entered,
   version: 0,
 });
@@ -19,7 +19,14 @@ export const toListedAward = (entry: EarlierAward): ListedAward => ({
   ...entry,
   sheet: entry.listed?.sheet ?? "",
   row: entry.listed?.row ?? 0,
+  wording: entry.listed?.wording ?? "",
 });
+
+/** Whether two entries were loaded from one row of a register, even if its wording was answered differently. */
+export const isSameListedRow = (a: EarlierAward, b: EarlierAward): boolean =>
+  a.listed !== undefined &&
+  a.listed.wording === b.listed?.wording &&
+  (["nominee", "year", "number", "date"] as const).every((name) => a[name] === b[name]);
 
 /**
  * Chooses the row whose task stands for a list. The rows of the alliance and its staff come last, because its other

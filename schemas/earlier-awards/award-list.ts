@@ -50,7 +50,7 @@ export const ListedAward = EarlierAward.pick({
   number: true,
   date: true,
   issuer: true,
-}).extend(place);
+}).extend({ ...place, wording: cell });
 export type ListedAward = z.infer<typeof ListedAward>;
 
 const Act = EarlierAward.shape.entered;

@@ -140,6 +140,6 @@ function validateAsEntry(read: ReadRow, award: string, { language, today }: Chec
     }),
   );
   return values
-    ? { row, award: toEnteredAward(values, unit) }
+    ? { row, award: { ...toEnteredAward(values, unit), wording } }
     : { row, cause: errors.map(({ message }) => message).join(". ") };
 }

@@ -1,7 +1,7 @@
 import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { toListedEntry } from "#schemas/earlier-awards/award-list.rules.ts";
+import { isSameListedRow, toListedEntry } from "#schemas/earlier-awards/award-list.rules.ts";
 import type { AwardList, AwardListSummary, ListedAward, WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -112,6 +112,9 @@ async function findKnownRows(
     if (repeated) return { cause: messages.repeats(repeated.row) };
     if (duplicate)
       return { cause: messages.causes.recorded, href: duplicate.entry && routes.earlierAward(duplicate.entry.id) };
+
+    const answeredOtherwise = stored.find((one) => !isVoided(one) && isSameListedRow(one, entry));
+    if (answeredOtherwise) return { cause: messages.causes["other-answer"], href: routes.earlierAward(answeredOtherwise.id) };
 
     const mistake = rejected.find((one) => hasSameFacts(one, entry));
     return mistake && { cause: messages.causes.rejected, href: routes.earlierAward(mistake.id) };

@@ -225,6 +225,13 @@ describe("loading twice", () => {
     expect((await upload(aFile())).text).toContain("Không có khen thưởng mới");
   });
 
+  it("adds nothing if a wording is answered differently the second time", async () => {
+    const asked = await upload(aFile([aRow("Lê Văn An", "BK")]));
+    const field = asked.forms[0]!.querySelector("select")!.getAttribute("name")!;
+    await save(await send(asked, { [field]: "MERIT_PROVINCE" }), { [field]: "MERIT_PROVINCE" });
+    expect((await send(asked, { [field]: "other" })).text).toMatch(/thành một khen thưởng khác.*Không có khen thưởng mới/u);
+  });
+
   it("does not bring back a row that was taken back, but takes its correction", async () => {
     const { entryIds } = await load();
     await confirmAll(mai, entryIds[0]);
