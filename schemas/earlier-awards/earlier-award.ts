@@ -37,7 +37,9 @@ export const EarlierAward = z.object({
    * Set if it was loaded from an office's old register, without a scan. `sheet` and `row` are its place there,
    * `wording` is what the register calls the award, and `isFirst` is as in `source`.
    */
-  listed: z.object({ listId: Id, sheet: z.string(), row: NonNegativeInt, wording: z.string(), isFirst: z.boolean() }).optional(),
+  listed: z
+    .object({ listId: Id, sheet: z.string(), row: NonNegativeInt, wording: z.string(), isFirst: z.boolean() })
+    .optional(),
   /** Set if it corrects one line of a recorded paper. It gets its `source` when it is confirmed. */
   corrects: z
     .object({

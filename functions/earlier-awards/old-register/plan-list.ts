@@ -114,7 +114,8 @@ async function findKnownRows(
       return { cause: messages.causes.recorded, href: duplicate.entry && routes.earlierAward(duplicate.entry.id) };
 
     const answeredOtherwise = stored.find((one) => !isVoided(one) && isSameListedRow(one, entry));
-    if (answeredOtherwise) return { cause: messages.causes["other-answer"], href: routes.earlierAward(answeredOtherwise.id) };
+    if (answeredOtherwise)
+      return { cause: messages.causes["other-answer"], href: routes.earlierAward(answeredOtherwise.id) };
 
     const mistake = rejected.find((one) => hasSameFacts(one, entry));
     return mistake && { cause: messages.causes.rejected, href: routes.earlierAward(mistake.id) };

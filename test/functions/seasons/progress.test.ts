@@ -437,6 +437,8 @@ describe("a province's season", () => {
       "/blocs?alliance=lm-kon-tum",
       "/campaigns",
       "/submissions",
+      "/province/old-awards?alliance=lm-kon-tum",
+      "/province/report.docx?alliance=lm-kon-tum&year=2022&part=H1",
     ]);
   });
 });

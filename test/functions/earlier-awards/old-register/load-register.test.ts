@@ -229,7 +229,9 @@ describe("loading twice", () => {
     const asked = await upload(aFile([aRow("Lê Văn An", "BK")]));
     const field = asked.forms[0]!.querySelector("select")!.getAttribute("name")!;
     await save(await send(asked, { [field]: "MERIT_PROVINCE" }), { [field]: "MERIT_PROVINCE" });
-    expect((await send(asked, { [field]: "other" })).text).toMatch(/thành một khen thưởng khác.*Không có khen thưởng mới/u);
+    expect((await send(asked, { [field]: "other" })).text).toMatch(
+      /thành một khen thưởng khác.*Không có khen thưởng mới/u,
+    );
   });
 
   it("does not bring back a row that was taken back, but takes its correction", async () => {
