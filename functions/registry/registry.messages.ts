@@ -94,6 +94,7 @@ type RegistryMessages = {
     readonly endWithoutSuccessor: string;
     readonly nobody: string;
     readonly nobodyNext: string;
+    readonly notHandedOver: string;
     readonly standIns: {
       readonly title: string;
       readonly next: string;
@@ -273,6 +274,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       endWithoutSuccessor: "Chưa có người thay: chỉ ghi thôi giữ vai trò",
       nobody: "Chưa có ai giữ vai trò này",
       nobodyNext: "Mở “Hợp tác xã và đơn vị”, chọn đơn vị này và bấm “Ghi thêm người”.",
+      notHandedOver: "Chưa bàn giao: vai trò này không còn người giữ chính thức",
       standIns: {
         title: "Người làm thay không bàn giao được",
         next: "Muốn đổi người làm thay, hãy cho người đó thôi, rồi cử người khác.",
@@ -453,6 +455,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       endWithoutSuccessor: "No successor yet: just end the role",
       nobody: "No one holds this role",
       nobodyNext: "Open “Cooperatives and units”, choose this unit and press “Add a person”.",
+      notHandedOver: "Not handed over: this role has no regular holder",
       standIns: {
         title: "A stand-in’s term is not handed over",
         next: "To replace a stand-in, end the term. Another can then be named.",

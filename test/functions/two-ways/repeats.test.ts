@@ -92,7 +92,13 @@ it("does not claim to have moved a role's last day to a later one", async () => 
 it("does not take a stand-in for the successor of a holder who has left", async () => {
   await nameMai("lan", reviewer);
   await endRole(deps, post("admin", { from: "lan", until: "09/10/2022", reason }, reviewerParams));
-  expect((await handOverRole(deps, post("admin", { ...mai, from: "lan" }, reviewerParams))).status).toBe(422);
+  const before = await deps.registry.listSeatHolders(reviewer, "2022-10-10");
+  const { status, text } = parsePage(await handOverRole(deps, post("admin", { ...mai, from: "lan" }, reviewerParams)));
+
+  expect(status).toBe(409);
+  expect(text).toMatch(/Chưa bàn giao[^]*chỉ còn người làm thay/u);
+  expect(await deps.registry.listSeatHolders(reviewer, "2022-10-10")).toEqual(before);
+  expect(await listReviewers("2022-10-13")).toEqual([]);
 });
 
 it("does not call a unit added again when its form has another phone number", async () => {

@@ -86,7 +86,11 @@ async function serveHandOver(deps: HandOverDeps, request: HandOverRequest): Prom
     ...(needsApproval && (await loadApprovalProps(deps, seat, viewer.person))),
   };
   const outgoing = listOutgoingHolders(holders);
-  if (outgoing.length === 0) return htmlReply(pageContext, HandOverPage, { ...pageProps, form: definition.blank() });
+  if (outgoing.length === 0) {
+    const isTooLate = method !== "GET";
+    const props = { ...pageProps, form: definition.blank(), isTooLate };
+    return htmlReply(pageContext, HandOverPage, props, isTooLate ? 409 : 200);
+  }
 
   if (method !== "GET" && !needsApproval) {
     const completed = await findCompletedHandOver(deps, form, holders);

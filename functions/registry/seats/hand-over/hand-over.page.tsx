@@ -25,6 +25,8 @@ type Props = {
   readonly approvers?: readonly string[];
   /** Identifies this rendering of the form, so that resubmitting it creates no second proposal. */
   readonly formVersion?: string;
+  /** The form was posted after the last holder who could hand the role over had left. */
+  readonly isTooLate?: boolean;
 };
 
 /** Renders the form that hands a role over from its holder to a successor, effective today. */
@@ -36,6 +38,7 @@ export function HandOverPage(props: Props) {
   return (
     <Layout title={messages.title}>
       <FormProblems form={form} />
+      {props.isTooLate === true && <Notice kind="warning" title={messages.notHandedOver} takesFocus />}
       <PageHead title={messages.title} lead={messages.lead(registryText.roleNames[seat.role], organisation)} />
       {holders.length > 0 && (
         <p class="action">
