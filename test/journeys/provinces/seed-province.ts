@@ -60,6 +60,7 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
     byParameter: {
       "nominations/{id}": nominations,
       "drafts/{id}": nominations,
+      "{cluster}/{id}": nominations,
       "{nomination}": [...nominations, list],
       "{file}": parts.map(([file = ""]) => file),
       "{seen}": parts.map(([, seen = ""]) => seen),
