@@ -146,11 +146,14 @@ describe("a province's proposal, in order", { shuffle: false }, () => {
     expect(await statusOf(refused)).toContain("Đã trình");
 
     const second = { number: "0614/qd-ubnd", date: today, issuer: chairman, refused: refused.id };
-    const twice = await recordAnswer(reviewer, answered, second);
-    expect(twice.html).toContain('href="#number"');
-    const send = (values: object) => reviewer.send(twice, isAnswerForm, { number: "88/UBND-NC", ...values });
-    expect((await send({ granted: granted.id })).text).toContain("“Siu Một” đã có trả lời");
-    expect((await send({})).forms.some(isAnswerForm)).toBe(false);
+    const twice = await recordAnswer(reviewer, answered, { ...second, granted: granted.id });
+    expect(twice.text).toContain("“Siu Một” đã có trả lời");
+    expect(await listRows("ANSWER#")).toHaveLength(1);
+
+    // An overlooked name joins the paper that has the same number and date.
+    const completed = await reviewer.send(twice, isAnswerForm, { ...second, granted: [] });
+    expect(completed.forms.some(isAnswerForm)).toBe(false);
+    expect(await listRows("ANSWER#")).toMatchObject([{ number: first.number }, { number: first.number }]);
     expect(await statusOf(refused)).toContain("Không được khen thưởng");
     expect(await listSubjects()).toContain("Không được khen thưởng trong đợt này: Siu Ba");
     expect((await reviewer.open("/")).text).not.toContain("Chờ trả lời tờ trình");
