@@ -2,7 +2,7 @@
 
 /** The URL paths of the stylesheet, scripts, icon, pictures and fonts. */
 export const assetPaths = {
-  stylesheet: "/assets/stylesheet.753ff9aa1198.css",
+  stylesheet: "/assets/stylesheet.b371dbf75655.css",
   wordText: "/assets/word-text.220d795e6113.css",
   upload: "/assets/upload.1b90ea4cf10e.js",
   compare: "/assets/compare.87722795690f.js",
