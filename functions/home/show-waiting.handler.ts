@@ -7,7 +7,7 @@ import { loadPendingWork, reviewingRoles } from "#functions/nominations/stages/p
 import {
   isSingleDossierLink,
   nextReviewPath,
-  type PendingStage,
+  type PendingReview,
   type PendingWork,
   reviewPathOfLink,
 } from "#functions/nominations/stages/waiting.rules.ts";
@@ -95,7 +95,7 @@ async function loadNamedReview(
   viewer: Viewer,
   { reviews, more }: PendingWork,
   dossier: string | null,
-): Promise<PendingStage | undefined> {
+): Promise<PendingReview | undefined> {
   const id = Id.safeParse(dossier).data;
   const listed = reviews.find(({ nomination }) => nomination.id === id);
   if (listed || !more || id === undefined) return listed;

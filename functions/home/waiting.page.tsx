@@ -13,7 +13,7 @@ import {
   groupPendingRows,
   type Urgency,
   classifyUrgency,
-  type PendingStage,
+  type PendingReview,
   type PendingRow,
 } from "#functions/nominations/stages/waiting.rules.ts";
 import { TaskList, type TaskListItem } from "#functions/platform/components/task-list.tsx";
@@ -27,9 +27,9 @@ import { taskMessages } from "./home.messages.ts";
 import { type HomeView, TasksPage } from "./home.page.tsx";
 
 type Props = {
-  readonly reviews: readonly PendingStage[];
+  readonly reviews: readonly PendingReview[];
   /** The review that the email's subject names. */
-  readonly named?: PendingStage | undefined;
+  readonly named?: PendingReview | undefined;
   /** Whether there are more reviews beyond those listed. */
   readonly more: boolean;
   readonly view: HomeView;

@@ -12,9 +12,12 @@ import { submittedListId } from "../people-list/people-list.rules.ts";
 
 export type PendingStage = { readonly nomination: Nomination; readonly stage: StageRecord };
 
+/** A pending review as a queue lists it, without the dossier's texts and scores. */
+export type PendingReview = { readonly nomination: ListedNomination; readonly stage: StageRecord };
+
 /** A person's pending reviews, earliest due date first. `more` is true if the list is truncated. */
 export type PendingWork = {
-  readonly reviews: readonly PendingStage[];
+  readonly reviews: readonly PendingReview[];
 
   readonly more: boolean;
 };
@@ -26,10 +29,10 @@ export type Urgency = "late" | "due" | "frozen" | "open";
  * Returns a pending stage's due date. The nomination's date takes precedence, because extending an overdue stage does
  * not make it punctual.
  */
-export const pendingDueDate = ({ nomination, stage }: PendingStage): Instant => nomination.due ?? stage.due;
+export const pendingDueDate = ({ nomination, stage }: PendingReview): Instant => nomination.due ?? stage.due;
 
 /** Classifies a pending stage as frozen, late, due by the next working day, or open. */
-export const classifyUrgency = (pending: PendingStage, now: Instant): Urgency =>
+export const classifyUrgency = (pending: PendingReview, now: Instant): Urgency =>
   isBlocked(pending.nomination) ? "frozen" : urgencyForDueDate(pendingDueDate(pending), now);
 
 export function urgencyForDueDate(due: Instant, now: Instant): Urgency {
@@ -39,13 +42,13 @@ export function urgencyForDueDate(due: Instant, now: Instant): Urgency {
 
 /** A row of pending work: one nomination, or a whole people list, which is answered together. */
 export type PendingRow = {
-  readonly first: PendingStage;
+  readonly first: PendingReview;
   readonly listId: Id | undefined;
   readonly people: number;
 };
 
 /** Groups pending stages into display rows, one per people list or single nomination. */
-export function groupPendingRows(pending: readonly PendingStage[]): readonly PendingRow[] {
+export function groupPendingRows(pending: readonly PendingReview[]): readonly PendingRow[] {
   const groups = Map.groupBy(pending, ({ nomination }) => submittedListId(nomination) ?? nomination.id);
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
@@ -87,7 +90,7 @@ export function parseReviewPath(nomination = "", seen = ""): ReviewTarget | unde
 export const pendingRowPath = ({ first, listId }: PendingRow): string => listId ?? buildReviewPath(first.nomination);
 
 /** Filters out pending stages whose nomination is blocked; those are neither offered nor counted. */
-export const excludeBlocked = (reviews: readonly PendingStage[]): readonly PendingStage[] =>
+export const excludeBlocked = (reviews: readonly PendingReview[]): readonly PendingReview[] =>
   reviews.filter(({ nomination }) => !isBlocked(nomination));
 
 /**

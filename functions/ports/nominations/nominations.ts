@@ -9,6 +9,7 @@ import type { NominationSummary, ListedNomination, Nomination } from "#schemas/n
 import type { Objection } from "#schemas/nominations/objection.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import type { PublishedNomination } from "#schemas/nominations/published-nomination.ts";
+import type { QueuedNominee } from "#schemas/nominations/queued-nominee.ts";
 import type { ReportedNomination } from "#schemas/nominations/reported-nomination.ts";
 import type { ReturnedPapers } from "#schemas/nominations/returned-paper.ts";
 import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
@@ -160,7 +161,7 @@ export type NominationStore = {
    * Lists the reviews of a seat that are due first and last. The last are the latest arrivals, which a long list would
    * otherwise hide.
    */
-  readonly listQueueEnds: (seat: Seat) => Lagging<{ items: Nomination[]; hasMore: boolean }>;
+  readonly listQueueEnds: (seat: Seat) => Lagging<{ items: ListedNomination[]; hasMore: boolean }>;
   /** Lists one alliance's reviews at a seat. Each nomination is current, and may have moved on. */
   readonly listReviewsOfAlliance: (
     seat: Seat,
@@ -184,6 +185,11 @@ export type NominationStore = {
       readonly cursor?: string | undefined;
     },
   ) => Lagging<Page<ListedNomination>>;
+  /** Lists the queue of a cluster's vote like `listByStage`, with only the fields that name and place a nominee. */
+  readonly listClusterQueue: (
+    seasonId: string,
+    part: { readonly clusterId?: string; readonly limit?: number; readonly cursor?: string | undefined },
+  ) => Lagging<Page<QueuedNominee>>;
   /** Lists one page of the open nominations, by due date. The default scope is the national one. */
   readonly listOpen: (cursor?: string, limit?: number, scope?: OpenScope) => Lagging<Page<ListedNomination>>;
   /**

@@ -1,6 +1,7 @@
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
 import { DossierVersion } from "#schemas/files/dossier.ts";
 import { listedNominationAttributes, ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
+import { QueuedNominee } from "#schemas/nominations/queued-nominee.ts";
 import { ReportedNomination } from "#schemas/nominations/reported-nomination.ts";
 import { ReturnedPapers } from "#schemas/nominations/returned-paper.ts";
 import { StageRecord } from "#schemas/nominations/stage.ts";
@@ -135,6 +136,13 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
       index: "byQueue",
       partition: indexPartitions.queueOfStage(seasonId, stage, clusterId),
       projection: listedNominationAttributes(),
+      ...paging,
+    }),
+  listClusterQueue: (seasonId, { clusterId, ...paging }) =>
+    table.queryLagging(QueuedNominee, {
+      index: "byQueue",
+      partition: indexPartitions.queueOfStage(seasonId, "cluster-vote", clusterId),
+      projection: Object.keys(QueuedNominee.shape),
       ...paging,
     }),
   ...createOpenNominationMethods(table),

@@ -1,6 +1,6 @@
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { NominationStore } from "#functions/ports/nominations/nominations.ts";
-import { Nomination } from "#schemas/nominations/nomination.ts";
+import { ListedNomination, listedNominationAttributes, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
 import { awaitsReview, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
@@ -63,17 +63,17 @@ export const createReviewQueueMethods = (
     const query = {
       index: "byHolder",
       partition: indexPartitions.holderOfSeat(seat),
-      projection: Object.keys(Nomination.shape),
+      projection: listedNominationAttributes(),
       isRechecked: true,
     } as const;
-    const { items, next } = await table.queryLagging(Nomination, {
+    const { items, next } = await table.queryLagging(ListedNomination, {
       ...query,
       limit: endSizes.first,
     });
     if (next === undefined) return { items, hasMore: false };
 
     // One more row shows whether the two ends meet.
-    const last = await table.queryAllLagging(Nomination, { ...query, newestFirst: true }, endSizes.last + 1);
+    const last = await table.queryAllLagging(ListedNomination, { ...query, newestFirst: true }, endSizes.last + 1);
     const added = last.filter(({ id }) => !items.some((item) => item.id === id));
     return { items: [...items, ...added.slice(0, endSizes.last).toReversed()], hasMore: added.length === last.length };
   },

@@ -6,11 +6,10 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { buildCandidates } from "../../session/open/check-session-eligibility.ts";
-import { loadWaitingList, maxNomineesPerSession } from "../../session/session-nominations.ts";
 import { WaitingDossiersPage } from "./waiting-dossiers.page.tsx";
-import { awaitsVoteOf, loadOwnBloc, mayReadDossiers } from "./waiting-dossiers.ts";
+import { awaitsVoteOf, loadOwnBloc, loadQueuedNominees, mayReadDossiers } from "./waiting-dossiers.ts";
 
-const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
+const dependencies = [providers.clock, providers.nominations, providers.registry];
 
 /** The scores take a read of each whole nomination, with its texts and its score sheet. */
 const pageSize = 20;
@@ -22,13 +21,12 @@ export async function listWaitingDossiers(
 ): Promise<Reply> {
   const own = await loadOwnBloc(deps, viewer, query.get("season") ?? "", query.get("cluster") ?? "");
   const body = { kind: "cluster", cluster: own.bloc } as const;
-  const [{ nominations, elsewhere }, mayRead] = await Promise.all([
-    loadWaitingList(deps, own.season, body),
+  const [{ nominees, isCut }, mayRead] = await Promise.all([
+    loadQueuedNominees(deps, own),
     mayReadDossiers(deps, viewer, own),
   ]);
 
-  const listed = [...nominations, ...elsewhere.map(({ nomination }) => nomination)];
-  const sorted = listed.toSorted((a, b) => compareUnitNames(a.nominee.name, b.nominee.name));
+  const sorted = nominees.toSorted((a, b) => compareUnitNames(a.nominee.name, b.nominee.name));
   const { items, next } = slicePage(sorted, pageSize, query.get("after"));
 
   const stored = await deps.nominations.findMany(items.map(({ id }) => id));
@@ -40,7 +38,7 @@ export async function listWaitingDossiers(
     candidates: candidates.toSorted((a, b) => compareUnitNames(a.name, b.name)),
     mayRead,
     next,
-    isCut: next === undefined && nominations.length >= maxNomineesPerSession.cluster,
+    isCut: next === undefined && isCut,
   });
 }
 
