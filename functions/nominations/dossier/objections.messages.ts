@@ -7,6 +7,7 @@ export const objectionMessages = defineMessages({
       `Danh sách đề nghị được công khai từ ${from} đến hết ngày ${until}; trong thời gian đó ai cũng gửi ý kiến được.`,
     see: "Xem danh sách công khai",
     toAnswer: "Trả lời ý kiến phản đối",
+    readVague: "Đọc lại ý kiến không nêu sự việc cụ thể",
     whoKnows: {
       desk: "Chỉ Ban Tổ chức cán bộ và các quản trị viên biết tên và địa chỉ thư của ông/bà.",
       nobody: "Không trang nào hiện tên và địa chỉ thư của ông/bà, kể cả với người trả lời ý kiến.",
@@ -25,6 +26,7 @@ export const objectionMessages = defineMessages({
       `The nominee is published from ${from} until the end of ${until}; until then anyone may object.`,
     see: "See the published nominees",
     toAnswer: "Answer the objection",
+    readVague: "Read the objections that gave no specific facts",
     whoKnows: {
       desk: "Only the appraisal desk and the administrators see your name and email address.",
       nobody: "No page shows your name and email address, even to those who answer you.",

@@ -11,7 +11,7 @@ import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { objectionAnswerMessages } from "./answer.messages.ts";
 import { AnswerObjectionsPage } from "./answer.page.tsx";
-import { objectionAnswerForm, withObjectionTexts } from "./answer.rules.ts";
+import { dropOutdatedTick, objectionAnswerForm, withObjectionTexts } from "./answer.rules.ts";
 import { saveObjectionAnswer } from "./save-answer.ts";
 
 const dependencies = [
@@ -45,7 +45,8 @@ export async function answerObjections(
   if (method === "GET") return htmlReply(pageContext, AnswerObjectionsPage, props);
 
   const shown = Number(form.get("shown"));
-  const parsed = objectionAnswerForm(pageContext.language, props.open).parse(form);
+  const definition = objectionAnswerForm(pageContext.language, props.open);
+  const parsed = definition.parse(form);
   if (parsed.values) {
     const { finding, answer = objectionAnswerMessages.vi.vague, all = false } = parsed.values;
     const by = { person: viewer.person, seat };
@@ -58,8 +59,10 @@ export async function answerObjections(
       const origin = areAllAnswered ? findRemedyReturn(pageContext, "objectionsAnswered") : undefined;
       return seeOther(origin ?? pagePathname(pageContext));
     }
-  } else if (props.open.some(({ number }) => number === shown))
-    return htmlReply(pageContext, AnswerObjectionsPage, { ...props, form: parsed }, 422);
+  } else if (props.open.some(({ number }) => number === shown)) {
+    const refused = definition.parse(dropOutdatedTick(form, props.open));
+    return htmlReply(pageContext, AnswerObjectionsPage, { ...props, form: refused }, 422);
+  }
   // The text must not appear in the form, which is now for another objection.
   return htmlReply(pageContext, AnswerObjectionsPage, { ...(await loadProps()), isTooLate: true }, 409);
 }

@@ -46,6 +46,13 @@ export function objectionAnswerForm(language: Language, open: readonly Objection
   );
 }
 
+/** A form that is shown again may list a newer objection, which the earlier tick for all did not mean. */
+export function dropOutdatedTick(posted: URLSearchParams, open: readonly Objection[]): URLSearchParams {
+  const input = new URLSearchParams(posted);
+  if (selectShownObjections(open).at(-1)?.number !== Number(posted.get("lastShown"))) input.delete("all");
+  return input;
+}
+
 /** Checks whether an objection already has exactly this answer, as after a repeated submission. */
 export const hasSameAnswer = (
   events: readonly NominationEvent[],

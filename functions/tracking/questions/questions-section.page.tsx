@@ -44,7 +44,7 @@ export function OpenQuestions({ nomination, questions }: NominationView) {
 }
 
 /** Renders a nomination's questions, office consultations and objections, with links for reviewers to ask. */
-export function QuestionsSection({ nomination, questions, consulted, objections, is }: NominationView) {
+export function QuestionsSection({ nomination, questions, consulted, objections, is, otherDeciders }: NominationView) {
   const { language } = usePageContext();
   const canAsk = !is.owner && (is.reviewer || is.desk) && nomination.state === "in-stage";
   const asked = [...questions, ...consulted];
@@ -54,6 +54,7 @@ export function QuestionsSection({ nomination, questions, consulted, objections,
   const messages = questionMessages[language];
   const { folds } = traceMessages[language];
   const askUrl = routes.nominationQuestions(nomination.id);
+  const objectionsUrl = is.desk && !otherDeciders ? routes.deskNominationObjections(nomination.id) : undefined;
   const openCount = asked.filter(awaitsAnswer).length;
   return (
     <Fold title={folds.opinions} result={folds.open(count, openCount)}>
@@ -71,7 +72,7 @@ export function QuestionsSection({ nomination, questions, consulted, objections,
         </section>
       )}
       <ConsultationsSection consulted={consulted} askAt={canAsk ? askUrl : undefined} />
-      <PublicObjections objections={objections} published={nomination.published} />
+      <PublicObjections objections={objections} published={nomination.published} readAt={objectionsUrl} />
     </Fold>
   );
 }

@@ -216,6 +216,30 @@ describe("an objection", () => {
     expect((await answer()).text).toMatch(/còn nợ lương.*Đã trả lời.*Ý kiến của a.*Ý kiến của b/u);
   });
 
+  it("is not drawn into an answer for all by a form that comes back with an error", async () => {
+    for (const email of ["a@dan.example", "b@dan.example"]) await submitObjection({ email });
+    const isTickedAfterError = async () => {
+      const refused = await answer({ shown: "1", lastShown: "2", finding: "unfounded", all: "yes" });
+      expect(refused.status).toBe(422);
+      return refused.labelled("Trả lời như vậy")?.hasAttribute("checked");
+    };
+    expect(await isTickedAfterError()).toBe(true);
+
+    await submitObjection();
+    expect(await isTickedAfterError()).toBe(false);
+  });
+
+  it("that was found vague stays one link away for the desk alone", async () => {
+    await submitObjection();
+    await answer({ shown: "1", finding: "vague" });
+
+    const hasLink = async (who: string) => {
+      const reply = await showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id: anId("n", 1) } }));
+      return parsePage(reply).links.some(({ href }) => href === `/desk/nominations/${anId("n", 1)}/objections`);
+    };
+    expect([await hasLink("desk"), await hasLink("hoa")]).toEqual([true, false]);
+  });
+
   it("is answered alone by a form that does not say which others it showed", async () => {
     for (const email of ["a@dan.example", "b@dan.example"]) await submitObjection({ email });
     await answer({ shown: "1", finding: "vague", all: "yes" });

@@ -119,8 +119,15 @@ type ObjectionsProps = {
   readonly published?: Nomination["published"];
 };
 
-/** Renders the objection period and the answered objections; nothing if there is neither. */
-export function PublicObjections({ objections, published }: ObjectionsProps) {
+/**
+ * Renders the objection period and the answered objections; nothing if there is neither. `readAt` is the page on which
+ * the viewer may read those that were found vague.
+ */
+export function PublicObjections({
+  objections,
+  published,
+  readAt,
+}: ObjectionsProps & { readonly readAt?: string | undefined }) {
   const { language } = usePageContext();
   const messages = objectionMessages[language];
   if (objections.length === 0 && !published) return null;
@@ -134,6 +141,11 @@ export function PublicObjections({ objections, published }: ObjectionsProps) {
         </p>
       )}
       {objections.length > 0 && <ObjectionList objections={objections} />}
+      {readAt !== undefined && objections.some(({ finding }) => finding === "vague") && (
+        <p class="action">
+          <a href={readAt}>{messages.readVague}</a>
+        </p>
+      )}
     </section>
   );
 }
