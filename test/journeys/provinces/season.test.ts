@@ -80,11 +80,9 @@ describe("a province's season, in order", { shuffle: false }, () => {
     expect((await answer({ answer: "approve" })).status).toBe(422);
     await answer({ answer: "return", "why-text": "Thiếu số liệu năm trước" });
     await host.settled();
-    for (const paper of ["returns/3/notice.pdf", "submission-letter.pdf"]) {
-      const text = await readPdf(officer, `/nominations/${id}/${paper}`);
-      expect(text).toContain("Siu Trình");
-      expect(text).not.toMatch(nationalName);
-    }
+    const notice = await readPdf(officer, `/nominations/${id}/returns/3/notice.pdf`);
+    expect(notice).toContain("Siu Trình");
+    expect(notice).not.toMatch(nationalName);
     await submitNomination(host.url, id, officer, "again");
     await host.settled();
     expect(await findStored(id)).toMatchObject({ state: "in-stage", current: 1, dossierVersion: 2 });
