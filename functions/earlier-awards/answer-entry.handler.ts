@@ -41,7 +41,7 @@ import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage, type EntryPageProps } from "./entry.page.tsx";
 import { findRecordedDuplicate, loadEntry, markIfInRegistryFile } from "./load-entries.ts";
-import { findNextInLine, loadPaperLines } from "./paper-lines.ts";
+import { findNextInLine, findRowInOtherPart, loadPaperLines } from "./paper-lines.ts";
 import { markVoidedGrant } from "./void-grant.ts";
 
 const dependencies = [
@@ -148,7 +148,8 @@ async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: Viewed
   if (posted && !posted.values) return showAgain(request, viewed, { form: posted }, posted.status);
 
   await recordMove(deps, viewed, move, posted?.values);
-  return seeOther(routes.earlierAward(entry.id));
+  const next = move.action === "confirm" ? await findRowInOtherPart(deps, viewer, entry) : undefined;
+  return seeOther(next ? `${routes.earlierAward(next.id)}?said=more` : routes.earlierAward(entry.id));
 }
 
 /** A repeat succeeds, unless the recorded act has a reason that is another person's or another text. */

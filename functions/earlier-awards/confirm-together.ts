@@ -23,9 +23,9 @@ const maxConfirmedAtOnce = 50;
 const budgetSeconds = 10;
 
 /**
- * Confirms the other waiting entries of an entry's answer or list or, for a correction of a whole paper, the same correction of
- * each other line. It skips duplicates and what the viewer may not confirm. Returns false if some are left for another
- * request.
+ * Confirms the other waiting entries of an entry's answer or part of a list or, for a correction of a whole paper, the
+ * same correction of each other line. It skips duplicates and what the viewer may not confirm. Returns false if some are
+ * left for another request.
  */
 export async function confirmOthersOfAnswer(deps: ConfirmDeps, viewer: Judge, entry: EarlierAward): Promise<boolean> {
   const others = entry.corrects

@@ -1,6 +1,6 @@
 import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { chooseFirstInLine } from "#schemas/earlier-awards/award-list.rules.ts";
+import { chooseFirstInLine, selectPart } from "#schemas/earlier-awards/award-list.rules.ts";
 import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -16,14 +16,14 @@ import { loadUnitScopes } from "./load-entries.ts";
 
 type LineDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissions">;
 
-/** Loads the entries that still wait of the answer or list that an entry was recorded with, in its order. */
+/** Loads the entries that still wait of the answer, or the part of a list, that an entry was recorded with, in its order. */
 export async function loadWaitingTogether(
   { earlierAwards, submissions }: Pick<Deps, "earlierAwards" | "submissions">,
-  { source, listed }: EarlierAward,
+  { id: entryId, source, listed }: EarlierAward,
 ): Promise<EarlierAward[]> {
   if (listed) {
     const list = await earlierAwards.findList(listed.listId);
-    return list ? (await loadListedEntries({ earlierAwards }, list)).filter(({ state }) => state === "waiting") : [];
+    return list ? selectWaiting(await loadListedEntries({ earlierAwards }, selectPart(list, entryId))) : [];
   }
   if (!source) return [];
   const [submission, answer] = await Promise.all([
@@ -32,13 +32,15 @@ export async function loadWaitingTogether(
   ]);
   const grants = submission && answer ? listGrantedEntries(submission, answer) : [];
   const found = new Map((await earlierAwards.findMany(grants)).map((one) => [one.id, one]));
-  return grants.flatMap(({ id }) => found.get(id) ?? []).filter(({ state }) => state === "waiting");
+  return selectWaiting(grants.flatMap(({ id }) => found.get(id) ?? []));
 }
 
-/** Loads the entries of a list that are written so far, in its order. */
+const selectWaiting = (entries: readonly EarlierAward[]) => entries.filter(({ state }) => state === "waiting");
+
+/** Loads the entries of some rows of a list that are written so far, in their order. */
 export async function loadListedEntries(
   { earlierAwards }: Pick<Deps, "earlierAwards">,
-  { entries }: AwardList,
+  entries: Readonly<AwardList["entries"]>,
 ): Promise<EarlierAward[]> {
   const found = new Map((await earlierAwards.findMany(entries)).map((one) => [one.id, one]));
   return entries.flatMap(({ id }) => found.get(id) ?? []);
@@ -51,12 +53,29 @@ export async function findNextInLine(
 ): Promise<EarlierAward | undefined> {
   const { source, listed } = entry;
   if (entry.state !== "waiting" || !(source ?? listed)?.isFirst) return undefined;
-  const others = (await loadWaitingTogether(deps, entry)).filter(({ id }) => id !== entry.id);
-  if (!listed) return others[0] && { ...others[0], source };
+  const isOther = ({ id }: EarlierAward) => id !== entry.id;
+  if (!listed) {
+    const next = (await loadWaitingTogether(deps, entry)).find(isOther);
+    return next && { ...next, source };
+  }
 
   const list = await deps.earlierAwards.findList(listed.listId);
-  const next = list && chooseFirstInLine(others, list);
+  const next = list && chooseFirstInLine(selectWaiting(await loadListedEntries(deps, list.entries)).filter(isOther), list);
   return next?.listed && { ...next, listed: { ...next.listed, isFirst: true } };
+}
+
+/** Finds a row that the viewer may confirm in another part of an entry's list. */
+export async function findRowInOtherPart(
+  deps: LineDeps,
+  viewer: Judge,
+  { id, listed }: EarlierAward,
+): Promise<EarlierAward | undefined> {
+  const list = listed && (await deps.earlierAwards.findList(listed.listId));
+  if (!list) return undefined;
+
+  const part = selectPart(list, id);
+  const others = await loadListedEntries(deps, list.entries.filter((row) => !part.includes(row)));
+  return (await describeLines(deps, viewer, selectWaiting(others))).find(({ mayConfirm }) => mayConfirm)?.entry;
 }
 
 type CorrectedLine = { readonly submissionId: Id; readonly line: number };

@@ -1,6 +1,16 @@
 import type { AwardList, ListedAward } from "./award-list.ts";
 import type { EarlierAward } from "./earlier-award.ts";
 
+/** A page shows one part of a list, and one press confirms it. A whole list would exceed a page's read budget. */
+export const rowsPerPart = 50;
+
+/** Selects the rows of the part that an entry is in. */
+export function selectPart({ entries }: Pick<AwardList, "entries">, entryId: string): AwardList["entries"] {
+  const index = entries.findIndex(({ id }) => id === entryId);
+  const start = index - (index % rowsPerPart);
+  return entries.slice(start, start + rowsPerPart);
+}
+
 /** Builds the waiting entry of a list's row. */
 export const toListedEntry = (
   { id: listId, entered }: Pick<AwardList, "entered" | "id">,

@@ -4,6 +4,8 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { Pager } from "#functions/registry/seats/list/pager.page.tsx";
+import type { ListPage } from "#functions/registry/seats/list/paging.rules.ts";
 import { toListedAward } from "#schemas/earlier-awards/award-list.rules.ts";
 import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -23,12 +25,20 @@ export type ListRow = {
   readonly mayConfirm: boolean;
 };
 
-type Props = { readonly list: AwardList; readonly rows: readonly ListRow[]; readonly form: FormState };
+type Props = {
+  readonly list: AwardList;
+  readonly part: ListPage<unknown>;
+  /** The rows of `part`. */
+  readonly rows: readonly ListRow[];
+  /** The rows that are known to keep the viewer from withdrawing the list. They may be in other parts. */
+  readonly barred: readonly ListRow[];
+  readonly form: FormState;
+};
 
-/** Renders a loaded list with the state of each row, and the form that takes it back. */
+/** Renders a part of a loaded list with the state of each row, and the form that takes the whole list back. */
 export function AwardListPage(props: Props) {
   const { language } = usePageContext();
-  const { list, rows, form } = props;
+  const { list, part, rows, barred, form } = props;
   const messages = oldRegisterMessages[language];
   const title = messages.listTitle(list.count);
   const { by, at } = list.entered;
@@ -42,6 +52,9 @@ export function AwardListPage(props: Props) {
         lead={messages.loadedBy(by.name, formatDateTime(at, language))}
       />
       <Progress {...props} />
+      {list.state === "loaded" && barred.length > 0 && (
+        <p>{messages.barred([...new Set(barred.map(({ entry }) => entry.nominee))].join(", "))}</p>
+      )}
       <ListedAwards
         caption={messages.openRow}
         rows={rows.map(({ entry, unit }) => ({
@@ -51,7 +64,8 @@ export function AwardListPage(props: Props) {
           state: <EntryStateTag entry={entry} />,
         }))}
       />
-      {list.state === "loaded" && <Withdrawal {...props} />}
+      <Pager page={part} />
+      {list.state === "loaded" && barred.length === 0 && <Withdrawal {...props} />}
       <p class="action">
         <a href={routes.oldAwards()}>{messages.loadAnother}</a>
       </p>
@@ -59,7 +73,7 @@ export function AwardListPage(props: Props) {
   );
 }
 
-function Progress({ list: { state, withdrawn }, rows, form }: Props) {
+function Progress({ list: { state, withdrawn }, part, rows, form }: Props) {
   const { language } = usePageContext();
   const messages = oldRegisterMessages[language];
   if (state === "loading" || state === "withdrawing")
@@ -85,7 +99,7 @@ function Progress({ list: { state, withdrawn }, rows, form }: Props) {
   const toConfirm = rows.find(({ mayConfirm }) => mayConfirm);
   return (
     <>
-      <p>{messages.counts(rows.length - waiting - voided, waiting, voided)}</p>
+      <p>{messages.counts(rows.length - waiting - voided, waiting, voided)}{part.count > 1 && ` ${messages.onThisPage}`}</p>
       {waiting > 0 && !toConfirm && <p>{messages.needsAnother}</p>}
       {toConfirm && (
         <p>
@@ -96,12 +110,9 @@ function Progress({ list: { state, withdrawn }, rows, form }: Props) {
   );
 }
 
-function Withdrawal({ rows, form }: Props) {
+function Withdrawal({ form }: Props) {
   const { language } = usePageContext();
   const messages = oldRegisterMessages[language];
-  const barred = new Set(rows.filter(({ isBarred }) => isBarred).map(({ entry }) => entry.nominee));
-  if (barred.size > 0) return <p>{messages.barred([...barred].join(", "))}</p>;
-
   return (
     <details open={form.errors.length > 0}>
       <summary>{messages.withdraw}</summary>

@@ -6,10 +6,12 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { selectListPage } from "#functions/registry/seats/list/paging.rules.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import { rowsPerPart } from "#schemas/earlier-awards/award-list.rules.ts";
 import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
@@ -45,13 +47,14 @@ export function withdrawList(deps: ListDeps, request: ListRequest): Promise<Repl
       return seeOther(path);
     }
 
-    const rows = await loadRows(deps, request, list);
+    const part = selectListPage(list.entries, request.query, rowsPerPart);
+    const shown = { list, part, rows: await loadRows(deps, request, part.items) };
     return serveForm(request, {
       form: reasonForm(pageContext.language),
-      render: (state) => AwardListPage({ list, rows, form: state }),
+      render: (state) => AwardListPage({ ...shown, barred: shown.rows.filter(({ isBarred }) => isBarred), form: state }),
       save: async ({ reason }, posted) => {
-        if (rows.some(({ isBarred }) => isBarred))
-          return htmlReply(pageContext, AwardListPage, { list, rows, form: posted }, 409);
+        const barred = (await loadRows(deps, request, list.entries)).filter(({ isBarred }) => isBarred);
+        if (barred.length > 0) return htmlReply(pageContext, AwardListPage, { ...shown, barred, form: posted }, 409);
         await recordWithdrawal(deps, request, list, { seat, reason });
         return path;
       },
@@ -72,8 +75,8 @@ async function loadOwnList(deps: ListDeps, { viewer, params }: ListRequest) {
 }
 
 /** Taking back a list must not remove a confirmed row that the viewer could not withdraw by itself. */
-async function loadRows(deps: ListDeps, { viewer }: ListRequest, list: AwardList): Promise<ListRow[]> {
-  const entries = await loadListedEntries(deps, list);
+async function loadRows(deps: ListDeps, { viewer }: ListRequest, rows: Readonly<AwardList["entries"]>): Promise<ListRow[]> {
+  const entries = await loadListedEntries(deps, rows);
   const [scopes, judge] = await Promise.all([loadUnitScopes(deps, entries), loadJudge(deps, viewer)]);
   return entries.flatMap((entry) => {
     const scope = scopes.get(entry.organisationId);

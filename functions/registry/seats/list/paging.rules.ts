@@ -6,10 +6,8 @@ export type ListPage<Item> = {
   readonly count: number;
 };
 
-const pageSize = 10;
-
 /** Selects the page named by the `page` parameter, or the nearest one that exists. */
-export function selectListPage<Item>(all: readonly Item[], query: URLSearchParams): ListPage<Item> {
+export function selectListPage<Item>(all: readonly Item[], query: URLSearchParams, pageSize = 10): ListPage<Item> {
   const count = Math.max(1, Math.ceil(all.length / pageSize));
   const requested = Number(query.get("page"));
   const number = Number.isInteger(requested) ? Math.min(Math.max(requested, 1), count) : 1;

@@ -9,30 +9,38 @@ import { uploadRegister } from "#functions/earlier-awards/old-register/upload-re
 import { withdrawList } from "#functions/earlier-awards/old-register/withdraw-list.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
 import { finishFollowUps } from "#functions/jobs/finish-follow-ups.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { loadDataSubject } from "#functions/personal-data/load-data-subject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { readEarlierAwards } from "#functions/reports/export/export-earlier-awards.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { rowsPerPart } from "#schemas/earlier-awards/award-list.rules.ts";
+import { maxListedAwards } from "#schemas/earlier-awards/award-list.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import {
   type SubmissionFixture,
   submissionFixture,
 } from "#test/functions/nominations/province-submission/submission-fixture.ts";
 import { secondReviewer, secondReviewerFile, visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { pageReadBudget } from "#test/support/read-budget.ts";
+import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 type Fields = Record<string, string>;
 type Page = ReturnType<typeof parsePage>;
 
+const meter = inProcessReadMeter();
 let deps: SubmissionFixture;
 let unitName: string;
 beforeEach(async () => {
-  const fixture = await submissionFixture();
+  const fixture = await submissionFixture(meter.through);
   deps = Object.assign(fixture, { awardRegister: dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work)) });
   await deps.importRegistryFile(secondReviewerFile);
   unitName = (await deps.registry.findOrganisation(unitId))!.name;
@@ -94,6 +102,9 @@ function dieAfter(saves: number) {
     return count > saves ? Promise.reject(new Error("Cut off")) : saveEntry(...given);
   });
 }
+
+const endMaisRole = () =>
+  deps.importRegistryFile(RegistryFile.parse({ roles: [{ ...mai.seats[0], until: "2022-10-09" }] }));
 
 async function sweep() {
   deps.setNow("2022-10-10T04:00:00.000Z");
@@ -174,6 +185,27 @@ describe("a loaded list", () => {
     await withoutWrites(deps, () => expect(confirmAll(lan, entryIds[0])).rejects.toThrow("may not confirm"));
   });
 
+  it("is the desk's task in an office with one reviewer", async () => {
+    await endMaisRole();
+    await load();
+    await sweepDeadlines(deps);
+    const [task] = await listTasks(signedInAs("desk"));
+    await confirmAll(signedInAs("desk"), task!.subject.id);
+    expect(await listStates()).toEqual(["confirmed", "confirmed", "confirmed"]);
+  });
+
+  it("passes to the reviewer who follows its confirmer", async () => {
+    const { entryIds } = await load();
+    await act(mai, entryIds[0], "confirm");
+    await endMaisRole();
+    const person = { id: "nga", name: "Y Nga", email: "nga@kontum.example" };
+    const nga = { person, seats: [{ ...mai.seats[0], personId: person.id }] };
+    await deps.importRegistryFile(RegistryFile.parse({ people: [person], roles: nga.seats }));
+
+    await confirmAll(nga, (await listTasks(nga))[0]!.subject.id);
+    expect(await listStates()).toEqual(["confirmed", "confirmed", "confirmed"]);
+  });
+
   it("keeps its one task when the row that stood for it is refused", async () => {
     const { entryIds } = await load();
     await act(mai, entryIds[0], "refuse");
@@ -201,6 +233,51 @@ describe("a loaded list", () => {
   });
 });
 
+describe("a long list", () => {
+  const aNumberedRow = (index: number, unit = unitName) =>
+    `Lê Văn An;${unit};${merit};2020;${index + 1}/QĐ-UBND ngày 18/01/2021`;
+
+  async function loadOfManyUnits(count: number, lastRows: readonly string[] = []) {
+    const organisations = Array.from({ length: count }, (_, index) => ({
+      id: `htx-so-${index}`,
+      name: `Hợp tác xã nông nghiệp và dịch vụ số ${index}`,
+      kind: "cooperative",
+      province: "Kon Tum",
+      from: "2010-01-01",
+    }));
+    await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+    return load(aFile([...organisations.map(({ name }, index) => aNumberedRow(index, name)), ...lastRows]));
+  }
+
+  it("keeps its page and its confirmation within the read budget", { timeout: 120_000 }, async () => {
+    const { id, entryIds } = await loadOfManyUnits(maxListedAwards);
+    const pages = [
+      ["Hàng 401", () => withdrawList(deps, visitProvince(mai, { params: { id }, query: "page=8" }))],
+      ["Xác nhận cả 50", () => showEntry(deps, visitProvince(mai, { params: { id: entryIds[0]! } }))],
+    ] as const;
+    for (const [text, open] of pages) {
+      const reads = await meter.measure(async () => expect.soft((await withRequestCache(open)).body).toContain(text));
+      for (const figure of ["requests", "items", "kilobytes"] as const)
+        expect.soft(reads[figure], `${text}: ${figure}`).toBeLessThanOrEqual(pageReadBudget[figure]);
+    }
+  });
+
+  it("is confirmed part by part, and each press leads to the next part", { timeout: 60_000 }, async () => {
+    const { id, entryIds } = await loadOfManyUnits(rowsPerPart, [aRow(mai.person.name, merit, "Liên minh HTX tỉnh")]);
+    const lastId = entryIds.at(-1)!;
+    expect((await confirmAll(admin, entryIds[3])).headers).toMatchObject({
+      location: expect.stringContaining(`${lastId}?said=more`),
+    });
+    expect(await deps.earlierAwards.listByState("waiting")).toMatchObject([{ id: lastId }]);
+
+    await confirmAll(admin, lastId);
+    expect(await deps.earlierAwards.listByState("confirmed")).toHaveLength(rowsPerPart + 1);
+    // Her own award is not on the page from which she posts.
+    const refused = await withoutWrites(deps, () => openList(mai, id, { reason }));
+    expect([refused.status, refused.text]).toEqual([409, expect.stringContaining("đã xác nhận của: Y Mai")]);
+  });
+});
+
 describe("loading twice", () => {
   it("adds nothing, whether the form is repeated, sent from two tabs, or the file is uploaded again", async () => {
     const preview = await upload(aFile());
@@ -225,6 +302,12 @@ describe("loading twice", () => {
     expect((await upload(aFile())).text).toContain("Không có khen thưởng mới");
   });
 
+  it("adds no award that a registry file lists already", async () => {
+    const known = { organisationId: unitId, nomineeKind: "individual", nominee: "Lê Văn Ba", award: "MERIT_PROVINCE", year: 2020 };
+    await deps.importRegistryFile(RegistryFile.parse({ pastAwards: [known] }));
+    expect((await upload(aFile())).text).toMatch(/Lê Văn Ba.*Đã có trong hệ thống.*2 khen thưởng sẽ được ghi/u);
+  });
+
   it("adds nothing if a wording is answered differently the second time", async () => {
     const asked = await upload(aFile([aRow("Lê Văn An", "BK")]));
     const field = asked.forms[0]!.querySelector("select")!.getAttribute("name")!;
@@ -232,6 +315,16 @@ describe("loading twice", () => {
     expect((await send(asked, { [field]: "other" })).text).toMatch(
       /thành một khen thưởng khác.*Không có khen thưởng mới/u,
     );
+  });
+
+  it("does not bring back a refused row, but takes it with another year", async () => {
+    const { entryIds } = await load();
+    await act(mai, entryIds[2], "refuse");
+    expect((await upload(aFile())).text).toContain("Không có khen thưởng mới");
+
+    await load(aFile([aRow("Lê Văn An"), aRow("Lê Văn Chín").replace("2020", "2021")]));
+    for (const { subject } of await listTasks(mai)) await confirmAll(mai, subject.id);
+    expect(await listHistory("Lê Văn Chín")).toMatchObject([{ year: 2021 }]);
   });
 
   it("does not bring back a row that was taken back, but takes its correction", async () => {

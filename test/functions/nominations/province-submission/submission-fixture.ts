@@ -12,6 +12,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { anAcceptedFile, stageRecordFor } from "#test/support/a-nomination.ts";
 import { aNominationAtDispatch, provincialRegistry } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { filesInMemory } from "#test/support/officer-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
@@ -23,7 +24,7 @@ type Posted = { readonly fields: Readonly<Record<string, string>> | [string, str
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 
 /** Serves the submission pages on the embedded table, with Kon Tum's own season and files in memory. */
-export async function submissionFixture() {
+export async function submissionFixture(intercept?: DatabaseInterceptor) {
   const objects = new Map<string, Uint8Array>();
   const adapters: Pick<Deps, "drawSubmission" | "files" | "makeDocument" | "makeWorkbook" | "packFiles" | "readTable"> =
     {
@@ -45,7 +46,7 @@ export async function submissionFixture() {
       packFiles: (entries) => Promise.resolve(packFiles(entries)),
       readTable: readSpreadsheet,
     };
-  const deps = Object.assign(await storedFixture(provincialRegistry), adapters);
+  const deps = Object.assign(await storedFixture(provincialRegistry, intercept), adapters);
   const storeFile = (ownerId: string, slot: Slot, bytes: Uint8Array) => {
     const file = anAcceptedFile(ownerId, slot, { sha256: sha256(bytes), type: "png" });
     objects.set(file.key, bytes);
