@@ -60,7 +60,8 @@ export async function findNextInLine(
   }
 
   const list = await deps.earlierAwards.findList(listed.listId);
-  const next = list && chooseFirstInLine(selectWaiting(await loadListedEntries(deps, list.entries)).filter(isOther), list);
+  const next =
+    list && chooseFirstInLine(selectWaiting(await loadListedEntries(deps, list.entries)).filter(isOther), list);
   return next?.listed && { ...next, listed: { ...next.listed, isFirst: true } };
 }
 
@@ -74,7 +75,10 @@ export async function findRowInOtherPart(
   if (!list) return undefined;
 
   const part = selectPart(list, id);
-  const others = await loadListedEntries(deps, list.entries.filter((row) => !part.includes(row)));
+  const others = await loadListedEntries(
+    deps,
+    list.entries.filter((row) => !part.includes(row)),
+  );
   return (await describeLines(deps, viewer, selectWaiting(others))).find(({ mayConfirm }) => mayConfirm)?.entry;
 }
 

@@ -25,6 +25,8 @@ export const WrittenAward = z.object({
   number: cell,
   date: cell,
   issuer: cell,
+  /** It only tells namesakes apart, and is not stored. */
+  birthYear: cell,
   /** The headings above it that state no year. */
   headings: cell,
   /** Its cells in the columns that are not read. */

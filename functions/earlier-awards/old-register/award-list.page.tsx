@@ -99,7 +99,10 @@ function Progress({ list: { state, withdrawn }, part, rows, form }: Props) {
   const toConfirm = rows.find(({ mayConfirm }) => mayConfirm);
   return (
     <>
-      <p>{messages.counts(rows.length - waiting - voided, waiting, voided)}{part.count > 1 && ` ${messages.onThisPage}`}</p>
+      <p>
+        {messages.counts(rows.length - waiting - voided, waiting, voided)}
+        {part.count > 1 && ` ${messages.onThisPage}`}
+      </p>
       {waiting > 0 && !toConfirm && <p>{messages.needsAnother}</p>}
       {toConfirm && (
         <p>

@@ -3,9 +3,10 @@ import { getAward, grantedAwardCodes, isAwardCode } from "#schemas/catalogue/awa
 import type { ListedAward, WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { normaliseForSearch, normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { resolveAwardName } from "../earlier-award.rules.ts";
 import { entryForm, toEnteredAward } from "../entry-form.rules.ts";
+import { isDitto } from "./ditto.rules.ts";
 import { oldRegisterMessages, unnamedIssuer } from "./old-register.messages.ts";
 import { type Awardee, readAwardee } from "./read-awardee.rules.ts";
 import { hasMonthFirstDate, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
@@ -49,12 +50,16 @@ export function checkRows(rows: readonly WrittenAward[], context: CheckContext) 
   const { causes } = oldRegisterMessages[context.language];
   const mayBeMonthFirst = hasMonthFirstDate(rows);
   const leftOut: LeftOutRow[] = [];
-  const readable: ReadRow[] = [];
+  const allRead: ReadRow[] = [];
   for (const row of rows) {
     const read = readRow(row, context.findUnits, mayBeMonthFirst);
     if (typeof read === "string") leftOut.push({ row, cause: causes[read] });
-    else readable.push(read);
+    else allRead.push(read);
   }
+
+  const namesakes = findNamesakes(allRead);
+  leftOut.push(...namesakes.map(({ row }) => ({ row, cause: causes.namesakes })));
+  const readable = allRead.filter((read) => !namesakes.includes(read));
 
   const questions = listQuestions(readable, context);
   const answers = new Map(questions.flatMap((question) => question.rows.map((row) => [row, question.answer] as const)));
@@ -71,16 +76,38 @@ export function checkRows(rows: readonly WrittenAward[], context: CheckContext) 
   };
 }
 
+/** Finds the rows of a name that has two years of birth in one unit, or two posts under one decision and award. */
+function findNamesakes(rows: readonly ReadRow[]): ReadRow[] {
+  const people = rows.filter(({ awardee }) => awardee.who === "individual");
+  const byName = Map.groupBy(people, ({ awardee }) => `${awardee.unit.id} ${normalisePersonName(awardee.name)}`);
+  const differ = (texts: readonly string[]) => new Set(texts.filter(Boolean).map(normaliseForSearch)).size > 1;
+
+  return [...byName.values()]
+    .filter((group) => {
+      const byGrant = Map.groupBy(group, ({ wording, decision }) => `${wording} ${decision.number} ${decision.date}`);
+      const hasTwoPosts = [...byGrant.values()].some((same) => differ(same.map(({ row }) => row.position)));
+      return hasTwoPosts || differ(group.map(({ row }) => row.birthYear));
+    })
+    .flat();
+}
+
 const revocation =
   /(?<!\p{L})(?:thu hồi|h(?:ủy|uỷ) (?:bỏ|quyết định|qđ)|(?:đã|bị) h(?:ủy|uỷ)|không được (?:khen|tặng|duyệt))(?!\p{L})/iu;
 const yearInWording = /[\s,(–-]*(?:năm )?(?<![\d/-])((?:19|20)\d\d)\)?$/iu;
 const periodInWording = /\d{4} ?[-–] ?\d{4}\)?$/u;
+const severalYears = /\d{4} ?(?:[,;&]|và) ?(?:năm )?\d{4}\)?$/iu;
+const secondAward =
+  /(?:khen|cờ|chương|thi đua|xuất sắc|tiên tiến|\b(?:bk|gk|knc|cstđ)).*(?:[,;+&]| và) ?(?:(?:giấy|bằng) khen|cờ|(?:huân|k[ỷỉ] niệm) chương|chiến s[ĩỹ]|bk|gk|knc|cstđ(?:cs)?)(?!\p{L})/iu;
 const yearCell = /^(?:năm:? ?)?(\d)[., ]?(\d{3})(?:[.,]00?)?$/iu;
 
 function readRow(row: WrittenAward, findUnits: UnitFinder, mayBeMonthFirst: boolean): ReadRow | Cause {
   if (revocation.test(`${row.award}; ${row.remarks}`.normalize("NFC"))) return "revoked";
+  if ([row.name, row.unit, row.award, row.year, row.number, row.date, row.issuer].some(isDitto)) return "ditto";
   const awardee = readAwardee(row, findUnits);
   if (typeof awardee === "string") return awardee;
+
+  if (secondAward.test(row.award) || [row.award, row.year].some((text) => severalYears.test(text))) return "two-awards";
+  if (periodInWording.test(row.year)) return "period";
 
   const awardYear = periodInWording.test(row.award) ? undefined : yearInWording.exec(row.award)?.[1];
   const wording = awardYear === undefined ? row.award : row.award.replace(yearInWording, "");

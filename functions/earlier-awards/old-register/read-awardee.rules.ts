@@ -9,6 +9,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { listFormerNames } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { findUnitKind } from "#schemas/rules/wording/unit-kinds.rules.ts";
 import { holdsOnlyName, namesTeam, readPersonName } from "#schemas/values/person-name.ts";
+import { abbreviateUnitName, dropUnitRemark } from "./unit-spelling.rules.ts";
 
 export type AwardeeProblem = "ambiguous-unit" | "no-name" | "no-unit" | "not-a-name" | "two-units" | "unknown-unit";
 
@@ -22,7 +23,12 @@ export type Awardee = {
 type AwardeeCells = Pick<WrittenAward, "name" | "position" | "unit">;
 
 /** In its own register, an alliance leaves out the name of its province. */
-const ownAllianceNames = ["Liên minh HTX tỉnh", "Liên minh HTX thành phố", "Cơ quan Liên minh HTX tỉnh"];
+const ownAllianceNames = [
+  "Liên minh HTX tỉnh",
+  "Liên minh HTX thành phố",
+  "Cơ quan Liên minh HTX",
+  "Cơ quan Liên minh HTX tỉnh",
+];
 
 /** Finds a province's units, also under the names that they had when an old award was granted. */
 export function createRegisterUnitFinder(alliance: Organisation, units: readonly Organisation[]): UnitFinder {
@@ -30,11 +36,19 @@ export function createRegisterUnitFinder(alliance: Organisation, units: readonly
   const listNames = (unit: Organisation) => [
     unit.name,
     ...listFormerNames(unit),
-    ...(unit.id === alliance.id ? ownAllianceNames : []),
+    ...(unit.id === alliance.id ? [...ownAllianceNames, `Cơ quan ${unit.name}`] : []),
   ];
-  const find = createUnitFinder(
-    [...byId.values()].flatMap((unit) => listNames(unit).map((name) => ({ ...unit, name }))),
-  );
+  const named = [...byId.values()].flatMap((unit) => listNames(unit).map((name) => ({ ...unit, name })));
+  const findAsWritten = createUnitFinder(named);
+  const findAbbreviated = createUnitFinder(named.map((unit) => ({ ...unit, name: abbreviateUnitName(unit.name) })));
+
+  const find: UnitFinder = (text) => {
+    const exact = findAsWritten(text);
+    if (exact.length > 0) return exact;
+    // An address may be what tells two registered names apart.
+    const abbreviated = findAbbreviated(abbreviateUnitName(text));
+    return abbreviated.length > 0 ? abbreviated : findAbbreviated(abbreviateUnitName(dropUnitRemark(text)));
+  };
   return (text) => [...new Set(find(text).map(({ id }) => id))].flatMap((id) => byId.get(id) ?? []);
 }
 
@@ -48,10 +62,10 @@ export function readAwardee(cells: AwardeeCells, findUnits: UnitFinder): Awardee
 
   const bareName = name.replace(collectiveLead, "");
   const [named, namedToo] = findUnits(bareName);
-  const workplaces = [cells.unit, cells.position].flatMap((text) => findUnitsAtEnd(text, findUnits));
+  const workplaces = [cells.unit, cells.position].map((text) => findUnitsAtEnd(text, findUnits));
   if (namedToo) return "ambiguous-unit";
   if (named)
-    return workplaces.every(({ id }) => id === named.id)
+    return workplaces.flat().every(({ id }) => id === named.id)
       ? { who: "collective", name: named.name, unit: named }
       : "two-units";
 
@@ -65,24 +79,28 @@ export function readAwardee(cells: AwardeeCells, findUnits: UnitFinder): Awardee
 /** Reads a team or a person, whose own cell may go on with a post and a unit. */
 function readMember(
   cells: AwardeeCells,
-  workplaces: readonly Organisation[],
+  workplaces: readonly (readonly Organisation[])[],
   findUnits: UnitFinder,
 ): Awardee | AwardeeProblem {
   const written = Line.parse(cells.name);
   const inName = splitPosition(withoutEndMarks(written), findUnits);
-  const [unit, another] = new Set([...workplaces, ...(inName ? findUnits(inName.unit) : [])]);
-  if (!unit) return cells.unit === "" && cells.position === "" ? "no-unit" : "unknown-unit";
-  if (another) return "ambiguous-unit";
+  const byCell = [...workplaces, inName ? findUnits(inName.unit) : []];
+  const [unit, another] = new Set(byCell.flat());
+  if (!unit) return cells.unit !== "" || mentionsUnit(`${written} ${cells.position}`) ? "unknown-unit" : "no-unit";
+  if (another) return byCell.some(({ length }) => length > 1) ? "ambiguous-unit" : "two-units";
   if (cells.unit !== "" && findUnitsAtEnd(cells.unit, findUnits).length === 0 && !inName) return "unknown-unit";
 
   const beforeUnit = inName?.position ?? written;
-  if (namesTeam(beforeUnit)) return { who: "team", name: beforeUnit, unit };
+  if (namesTeam(beforeUnit) || /^văn phòng$/iu.test(beforeUnit)) return { who: "team", name: beforeUnit, unit };
 
   const name = cutBeforePost(cells.name) ?? (inName ? undefined : cells.name);
   return name !== undefined && holdsOnlyName(name) && Line.parse(name).includes(" ")
     ? { who: "individual", name: readPersonName(name, { hasTitle: /^ông:? \S+ \S+ \S/iu.test(name) }).name, unit }
     : "not-a-name";
 }
+
+const mentionsUnit = (text: string): boolean =>
+  text.split(" ").some((_, index, words) => findUnitKind(words.slice(index).join(" ")) !== undefined);
 
 /** A post and its unit may stand in brackets, or end with a full stop. */
 const withoutEndMarks = (text: string): string =>
@@ -94,7 +112,7 @@ function findUnitsAtEnd(text: string, findUnits: UnitFinder): readonly Organisat
 }
 
 const postLead =
-  /^(?:(?:nguyên|phó|tổng) )*(?:giám đốc|p?gđ|chủ (?:tịch|nhiệm)|kế toán|kiểm soát|thủ (?:quỹ|kho)|trưởng|(?:thành|xã|ủy|uỷ|nhân|chuyên) viên|cán bộ)(?!\p{L})/iu;
+  /^(?:(?:nguyên|phó|tổng) )*(?:giám đốc|p?gđ|p?ct|chủ (?:tịch|nhiệm)|kế toán|kiểm soát|thủ (?:quỹ|kho)|trưởng|(?:thành|xã|ủy|uỷ|nhân|chuyên) viên|cán bộ)(?!\p{L})/iu;
 
 /** Returns the name in `Lê Văn An - Giám đốc HTX Ao Sen`, if a post or the unit follows it, and no second person. */
 function cutBeforePost(cell: string): string | undefined {

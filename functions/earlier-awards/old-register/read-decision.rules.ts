@@ -22,10 +22,15 @@ const punctuationAtEnds = /^[\s,;.:()–-]+|[\s,;.:()–-]+$/gu;
 const decisionNumber =
   /^(?<number>\d{1,6}[a-z]?(?:\/\d{4})?(?:(?: ?\/ ?|[ -](?=Q[ĐD]))(?<code>\p{L}[\p{L}\d&]*(?:(?: ?[-–/] ?|\.)\p{L}[\p{L}\d&]*)*))?)(?:[\s,;()–-]+của (?<issuer>\D+))?$/iu;
 
+function splitDates(cell: string): string[] {
+  const dates = cell.match(writtenDate) ?? [];
+  return dates.length > 1 ? dates : [cell.replace(dateLead, "").replaceAll(punctuationAtEnds, "")];
+}
+
 /** Lists the dates of a row as they are written. A cell for the date must hold nothing else. */
 const listDates = ({ number, date }: DecisionCells): string[] => [
   ...(number.match(writtenDate) ?? []),
-  ...(date === "" ? [] : [date.replace(dateLead, "").replaceAll(punctuationAtEnds, "")]),
+  ...(date === "" ? [] : splitDates(date)),
 ];
 
 /** One date such as 12/31/2023 makes 01/02/2024 in the same file ambiguous. */

@@ -12,6 +12,7 @@ import type { NamedTable, Table, TableNote } from "#schemas/documents/table.ts";
 import { maxListedAwards, maxWrittenChars, type WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import { Line } from "#schemas/primitives.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { resolveDittos } from "./ditto.rules.ts";
 import { collectivesTable, type RegisterColumn, registerTable } from "./register-table.rules.ts";
 import { isPeriodHeading, mapHeadingYears, readSheetYear, readStatedYear } from "./sheet-years.rules.ts";
 
@@ -81,7 +82,7 @@ function readSheet(table: Table): {
 }
 
 function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, read: readonly RegisterRow[]) {
-  const records = read.filter((row) => !isHeading(row));
+  const records = resolveDittos(read.filter((row) => !isHeading(row)));
   const findYear = createYearFinder(table, spec, records);
 
   return records.map((row): Omit<WrittenAward, "sheet"> => {
@@ -98,6 +99,7 @@ function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, rea
       number: text("number"),
       date: readStoredDay(row.cell("date")) ?? text("date"),
       issuer: text("issuer"),
+      birthYear: /(?:19|20)\d\d/u.exec(readUnread(row, birthHeading))?.[0] ?? "",
       headings: cut(headings.filter((heading) => heading !== "" && readStatedYear(heading) === undefined).join(", ")),
       remarks: cut(
         row
@@ -108,6 +110,19 @@ function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, rea
     };
   });
 }
+
+// These patterns match headings without accents.
+const birthHeading = /\b(?:nam|ngay) sinh\b/u;
+const meritHeading = /\b(?:thanh tich|noi dung|ly do|trich yeu)\b/u;
+const otherYearHeading = /^nam\b(?! (?:sinh|thanh lap|vao)\b)|\bnam$/u;
+
+/** Returns a row's text in the unread columns that have such a heading. */
+const readUnread = (row: RegisterRow, pattern: RegExp): string =>
+  row
+    .listUnread()
+    .filter(({ heading }) => pattern.test(normaliseForSearch(heading)))
+    .map(({ text }) => text)
+    .join("; ");
 
 const cut = (text: string): string => text.slice(0, maxWrittenChars).toWellFormed();
 
@@ -127,5 +142,11 @@ function createYearFinder(table: NamedTable, spec: TableSpec<RegisterColumn>, re
     new Set(records.map(({ number }) => number)),
     readSheetYear(table.name, titleRows),
   );
-  return ({ number }: RegisterRow) => years.get(number);
+  return (row: RegisterRow) => {
+    const inMerit = readStatedYear(readUnread(row, meritHeading));
+    const year = years.get(row.number) ?? inMerit;
+    // An office may file the awards for 2023 under 2024, when they were signed.
+    const ownYears = [inMerit, ...(readUnread(row, otherYearHeading).match(/(?:19|20)\d\d/gu) ?? [])];
+    return ownYears.every((own) => own === undefined || own === year) ? year : undefined;
+  };
 }

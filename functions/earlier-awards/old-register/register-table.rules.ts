@@ -39,6 +39,7 @@ export const registerTable: TableSpec<RegisterColumn> = {
   needed: ["name", "award", "number"],
   key: "name",
   sharesMergedKey: true,
+  allowsDitto: true,
   details: ["award", "number"],
   maxRows: maxListedAwards,
   helpSheets: [templateText.guide, templateText.awards],
@@ -80,8 +81,8 @@ export const registerTable: TableSpec<RegisterColumn> = {
     // As an alias, "Năm" would make the group heading "Năm 2023" a second row of the header.
     year: {
       title: heads.year,
-      aliases: ["Năm xét", "Năm thi đua", "Năm thành tích"],
-      fallbacks: ["Năm", ...combine(["Năm"], [...awarded.slice(1), "khen"])],
+      aliases: ["Năm xét", "Năm thi đua", "Năm thành tích", "Thành tích năm", "Năm KT"],
+      fallbacks: ["Năm", ...combine(["Năm"], [...awarded.slice(1), "khen", "đạt", "đạt được", "công nhận"])],
     },
     number: {
       title: heads.number,

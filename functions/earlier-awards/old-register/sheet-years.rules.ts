@@ -10,6 +10,8 @@ const namedYear = /\bnam:? ?\d{4}|^(?:(?:[ivx]+|[a-e]|\d{1,2}|kt|khen thuong)\W+
 /** The year of a date or of a period's end is not the year of an award. */
 const otherTime = /\b(?:ngay|thang|tu nam|den|truoc|sau nam|tro (?:di|ve)|giai doan|nhiem ky|qd|quyet dinh)\b/u;
 const periodHeading = /^(?:\w{1,4}\W+)?(?:nam \d|(?:cac|nhung|truoc|tu) nam|giai doan|(?:chua|khong) ro nam)/u;
+/** A heading that cites its decision stays in the year above it. */
+const wholeDate = /(?<=\b(?:qd|quyet dinh)\b.*)\d{1,2}[/.-]\d{1,2}[/.-]\d{4}/gu;
 const total = /^(?:tong|cong)\b/u;
 
 /** A heading may have its numbering and a count in cells of their own. */
@@ -65,6 +67,7 @@ function passHeading(inForce: YearInForce, row: TableRow): YearInForce {
   if (year !== undefined) return { year, level };
 
   const isSibling = level === inForce.level && (level === "roman" || level === "letter" || level === "digit");
-  const namesOtherTime = periodHeading.test(fold(heading)) || fold(heading).match(anyYear) !== null;
+  const withoutDates = fold(heading).replaceAll(wholeDate, "");
+  const namesOtherTime = periodHeading.test(withoutDates) || withoutDates.match(anyYear) !== null;
   return isSibling || namesOtherTime ? { year: undefined } : inForce;
 }

@@ -51,7 +51,8 @@ export function withdrawList(deps: ListDeps, request: ListRequest): Promise<Repl
     const shown = { list, part, rows: await loadRows(deps, request, part.items) };
     return serveForm(request, {
       form: reasonForm(pageContext.language),
-      render: (state) => AwardListPage({ ...shown, barred: shown.rows.filter(({ isBarred }) => isBarred), form: state }),
+      render: (state) =>
+        AwardListPage({ ...shown, barred: shown.rows.filter(({ isBarred }) => isBarred), form: state }),
       save: async ({ reason }, posted) => {
         const barred = (await loadRows(deps, request, list.entries)).filter(({ isBarred }) => isBarred);
         if (barred.length > 0) return htmlReply(pageContext, AwardListPage, { ...shown, barred, form: posted }, 409);
@@ -75,7 +76,11 @@ async function loadOwnList(deps: ListDeps, { viewer, params }: ListRequest) {
 }
 
 /** Taking back a list must not remove a confirmed row that the viewer could not withdraw by itself. */
-async function loadRows(deps: ListDeps, { viewer }: ListRequest, rows: Readonly<AwardList["entries"]>): Promise<ListRow[]> {
+async function loadRows(
+  deps: ListDeps,
+  { viewer }: ListRequest,
+  rows: Readonly<AwardList["entries"]>,
+): Promise<ListRow[]> {
   const entries = await loadListedEntries(deps, rows);
   const [scopes, judge] = await Promise.all([loadUnitScopes(deps, entries), loadJudge(deps, viewer)]);
   return entries.flatMap((entry) => {

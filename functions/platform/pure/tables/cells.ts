@@ -41,7 +41,7 @@ export type CellProblem =
 const errorValue =
   /^(?:#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC|FIELD|BLOCKED|CONNECT|BUSY|UNKNOWN|ERROR)!|GETTING_DATA)|#{3,}|Err:\d{3})$/u;
 
-const dittoMark = /^[-–( ]*(?:n[./]?t|như trên|nhu tren|["“”〃]|'')[-–). ]*$/iu;
+const dittoMark = /^[-–( ]*(?:n[./]?t|như trên|nhu tren|["“”〃]|''|\/\/)[-–). ]*$/iu;
 
 /** Finds what makes a cell unusable, if anything. */
 export function findCellProblem(cell: TableCell | undefined): CellProblem | undefined {

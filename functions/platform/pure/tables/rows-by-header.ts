@@ -19,6 +19,8 @@ export type TableSpec<Column extends string> = HeaderSpec<Column> & {
   readonly key: Column;
   /** A name that is merged downwards belongs to one record in each of its rows, instead of joining them. */
   readonly sharesMergedKey?: true;
+  /** The caller reads a ditto mark as the cell above it, so it is no reason to refuse the table. */
+  readonly allowsDitto?: true;
   /** The caller checks these columns for damage, because only it knows which names are already stored. */
   readonly storedNameColumns?: readonly Column[];
   /** Columns that a record fills, and a group heading or a total does not. */
@@ -90,7 +92,7 @@ export function readRowsByHeader<Column extends string>(table: Table, spec: Tabl
     ...findSecondAddresses(records, layout),
     ...(table.delimited ? findShiftedRows(records, header) : []),
     ...findProblemCells(records, indexes, spec.key, spec.storedNameColumns),
-  ];
+  ].filter(({ problem }) => problem !== "ditto" || !spec.allowsDitto);
   if (cells.length > 0) return { outcome: "cells", cells, notes };
   return rows.length === 0 ? { outcome: "empty", notes } : { outcome: "read", rows, notes };
 }

@@ -256,7 +256,9 @@ describe("a long list", () => {
       ["Xác nhận cả 50", () => showEntry(deps, visitProvince(mai, { params: { id: entryIds[0]! } }))],
     ] as const;
     for (const [text, open] of pages) {
-      const reads = await meter.measure(async () => expect.soft((await withRequestCache(open)).body).toContain(text));
+      const reads = await meter.measure(async () => {
+        expect.soft((await withRequestCache(open)).body).toContain(text);
+      });
       for (const figure of ["requests", "items", "kilobytes"] as const)
         expect.soft(reads[figure], `${text}: ${figure}`).toBeLessThanOrEqual(pageReadBudget[figure]);
     }
@@ -303,7 +305,13 @@ describe("loading twice", () => {
   });
 
   it("adds no award that a registry file lists already", async () => {
-    const known = { organisationId: unitId, nomineeKind: "individual", nominee: "Lê Văn Ba", award: "MERIT_PROVINCE", year: 2020 };
+    const known = {
+      organisationId: unitId,
+      nomineeKind: "individual",
+      nominee: "Lê Văn Ba",
+      award: "MERIT_PROVINCE",
+      year: 2020,
+    };
     await deps.importRegistryFile(RegistryFile.parse({ pastAwards: [known] }));
     expect((await upload(aFile())).text).toMatch(/Lê Văn Ba.*Đã có trong hệ thống.*2 khen thưởng sẽ được ghi/u);
   });

@@ -18,6 +18,9 @@ const findUnits = createRegisterUnitFinder(alliance, [
   aUnit("suoi-mo", "HTX Suối Mơ"),
   aUnit("doi-che", "Hợp tác xã Đồi Chè", { calledBefore: ["HTX Chè Xanh"] }),
   aUnit("huong-sen", "HTX Nông nghiệp Hương Sen"),
+  aUnit("tan-lap", "HTX dịch vụ và thương mại Tân Lập"),
+  aUnit("tan-lap-chu-se", "HTX dịch vụ và thương mại Tân Lập (huyện Chư Sê)"),
+  aUnit("tra-ba", "Quỹ tín dụng nhân dân Trà Bá"),
   aUnit("dong-phu-1", "HTX Đồng Phú"),
   aUnit("dong-phu-2", "HTX Đồng Phú"),
 ]);
@@ -177,6 +180,19 @@ describe("the year of a row", () => {
     ["earlier years after a year", [header, [null, "Năm 2023"], row, [null, "Các năm trước"], row], [2023]],
     ["a sibling heading without a year", [header, ["I", "Năm 2023"], row, ["II", "Đột xuất"], row], [2023]],
     ["a title with the start of a period", [["Sổ khen thưởng từ năm 2021"], header, row], []],
+    ["a heading that cites a decision", [["NĂM 2023"], header, ["I", "Giấy khen (QĐ 4 ngày 9/1/2025)"], row], [2023]],
+    [
+      "a merit",
+      [
+        [...header, "Thành tích"],
+        [...row, "Xuất sắc năm 2023"],
+      ],
+      [2023],
+    ],
+    ["a merit against the title", [["NĂM 2024"], [...header, "Thành tích"], [...row, "Xuất sắc năm 2023"]], []],
+    ["a remark that is no merit", [["NĂM 2023"], [...header, "Ghi chú"], [...row, "Nghỉ năm 2025"]], [2023]],
+    ["an unknown column against the title", [["NĂM 2024"], [...header, "Năm bình xét"], [...row, 2023]], []],
+    ["a title beside a year of founding", [["NĂM 2024"], [...header, "Năm thành lập"], [...row, 2010]], [2024]],
     ["nothing but the decision's date", [header, row], []],
     ["a column with a gap", [["Sổ năm 2024"], [...header, "Năm"], [...row, 2023], row], [2023]],
   ])("follows %s", async (_, rows, years) => {
@@ -212,6 +228,15 @@ describe("a row", () => {
     [{ name: "Lê Văn An, Giám đốc" }, "suoi-mo|@Lê Văn An|GK|2023"],
     [{ name: "Tổ đóng gói" }, "suoi-mo|Tổ đóng gói|GK|2023"],
     [{ name: "Tập thể HTX Suối Mơ", unit: "xã Ia Chim" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ unit: "HTXNN Hương Sen" }, "huong-sen|@Lê Văn An|GK|2023"],
+    [{ unit: "H.T.X nong nghiep Huong Sen" }, "huong-sen|@Lê Văn An|GK|2023"],
+    [{ unit: "GĐ HTX DV-TM Tân Lập" }, "tan-lap|@Lê Văn An|GK|2023"],
+    [{ unit: "HTX DV&TM Tân Lập, huyện Chư Sê" }, "tan-lap-chu-se|@Lê Văn An|GK|2023"],
+    [{ unit: "Quỹ TDND Trà Bá" }, "tra-ba|@Lê Văn An|GK|2023"],
+    [{ unit: "Phó Chủ tịch LMHTX tỉnh" }, "lm|@Lê Văn An|GK|2023"],
+    [{ unit: "Kế toán, HTX Suối Mơ, xã Ia Chim, TP. Kon Tum" }, "suoi-mo|@Lê Văn An|GK|2023"],
+    [{ name: "HTX Chè Xanh (nay là HTX Đồi Chè)", unit: "" }, "doi-che|Hợp tác xã Đồi Chè|GK|2023"],
+    [{ name: "Văn phòng Liên minh HTX tỉnh", unit: "" }, "lm|Văn phòng|GK|2023"],
     [{ award: "Giấy khen năm 2022", year: "" }, "suoi-mo|@Lê Văn An|Giấy khen|2022"],
   ])("with %o is read", async (cells, start) => {
     expect((await checkOne(cells)).awards).toEqual([`${start}|4/QĐ|2024-01-09`]);
@@ -222,6 +247,17 @@ describe("a row", () => {
     [{ unit: "Giám đốc Liên hiệp HTX Suối Mơ" }, causes["unknown-unit"]],
     [{ name: "HTX Bến Cũ" }, causes["unknown-unit"]],
     [{ name: "Suối Mơ" }, causes["unknown-unit"]],
+    [{ unit: "HTX Hương Sen" }, causes["unknown-unit"]],
+    [{ unit: "HTX NN Hướng Sen" }, causes["unknown-unit"]],
+    [{ name: "HTX Suối Mơ, xã Ia Chim; HTX Đồi Chè", unit: "" }, causes["unknown-unit"]],
+    [{ name: "Lê Văn An - Giám đốc HTX Bến Cũ", unit: "" }, causes["unknown-unit"]],
+    [{ name: "Lê Văn An - Giám đốc HTX Đồi Chè" }, causes["two-units"]],
+    [{ name: "" }, causes["no-name"]],
+    [{ award: "-" }, causes["no-award"]],
+    [{ award: "nt" }, causes.ditto],
+    [{ award: "Giấy khen, Bằng khen UBND tỉnh" }, causes["two-awards"]],
+    [{ award: "Giấy khen năm 2022, 2023" }, causes["two-awards"]],
+    [{ date: "9/1/2024; 10/1/2024" }, causes["two-dates"]],
     [{ unit: "" }, causes["no-unit"]],
     [{ unit: "HTX Đồng Phú" }, causes["ambiguous-unit"]],
     [{ name: "HTX Đồi Chè" }, causes["two-units"]],
@@ -235,11 +271,43 @@ describe("a row", () => {
     [{ date: "31/2/2024" }, causes.date],
     [{ date: "" }, causes["no-date"]],
     [{ note: "Đã thu hồi năm 2024" }, causes.revoked],
-    [{ year: "2022-2023" }, "bốn chữ số"],
+    [{ year: "2022-2023" }, causes.period],
+    [{ year: "23" }, "bốn chữ số"],
     [{ year: "2025" }, "không được sau năm ký"],
     [{ award: "Cờ thi đua của Chính phủ" }, "chỉ tặng cho tập thể"],
   ])("with %o is left out", async (cells, cause) => {
     expect(await checkOne(cells)).toMatchObject({ awards: [], leftOut: [[2, expect.stringContaining(cause)]] });
+  });
+
+  const dittos = { unit: "nt", award: '""', year: "-nt-", number: "Như trên", date: "//" };
+
+  it("repeats the cells above its ditto marks", async () => {
+    const { awards } = await checkOne({}, { ...dittos, name: "Lê Văn Ba" }, { ...dittos, name: "Lê Văn Tư" });
+    expect(awards).toEqual(["An", "Ba", "Tư"].map((name) => `suoi-mo|@Lê Văn ${name}|GK|2023|4/QĐ|2024-01-09`));
+  });
+
+  it("is revoked like the row above if its remark is a ditto mark", async () => {
+    const { leftOut } = await checkOne({ note: "Đã thu hồi" }, { name: "Lê Văn Ba", note: "nt" });
+    expect(leftOut).toEqual([2, 3].map((number) => [number, causes.revoked]));
+  });
+
+  it("takes no ditto mark across a heading", async () => {
+    const file = csv([header, Object.values(right), ["II. Cá nhân"], Object.values({ ...right, award: "nt" })]);
+    expect((await check(file)).leftOut).toEqual([[4, causes.ditto]]);
+  });
+
+  it.each([
+    ["two years of birth", ["1980", "Kế toán", "4/QĐ"], ["1992", "Kế toán", "5/QĐ"], 2],
+    ["two posts in one decision", ["", "Kế toán", "4/QĐ"], ["", "Thủ kho", "4/QĐ"], 2],
+    ["a new post in another decision", ["1980", "Kế toán", "4/QĐ"], ["", "Giám đốc", "5/QĐ"], 0],
+  ])("of a name with %s is one of so many namesakes", async (_, first, second, count) => {
+    const { leftOut } = await check(
+      csv([
+        ["Họ và tên", "Đơn vị", "Hình thức", "Năm", "Ngày ký", "Năm sinh", "Chức vụ", "Số QĐ"],
+        ...[first, second].map((cells) => ["Lê Văn An", "HTX Suối Mơ", "GK", 2023, "9/1/2024", ...cells]),
+      ]),
+    );
+    expect(leftOut.map(([, cause]) => cause)).toEqual(Array.from({ length: count }, () => causes.namesakes));
   });
 
   it("is left out if another row shows that its date may begin with the month", async () => {
