@@ -1,5 +1,6 @@
 import { nationalAllianceId } from "../catalogue/national-alliance.ts";
 import type { Instant } from "../primitives.ts";
+import { parseDecisionNumber } from "../rules/decisions/decision-number.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "./province-submission.ts";
 
 /** A provincial alliance's code, until it files a paper under another. */
@@ -26,6 +27,23 @@ export const isProvincialIssuerCode = (code: string): boolean =>
 /** Whether a whole code, such as `QĐ-LM`, is that of a province's decision. Its numbers are not the national series. */
 export const isProvincialDecisionCode = (code = ""): boolean =>
   code.startsWith("QĐ-") && isProvincialIssuerCode(code.slice("QĐ-".length));
+
+/** Finds an alliance's code in typed text, and returns it in capitals with the text around it. */
+export function findIssuerCode(text: string): { readonly code: string; readonly rest: string } | undefined {
+  const tidy = text
+    .toUpperCase()
+    .replaceAll("Ð", "Đ")
+    .replaceAll(/ ?[-–—‑] ?/gu, "-")
+    .replace(/L[ .-]?M[ .-]?H[ .-]?T[ .-]?X/u, usualIssuerCode);
+  const [code] = /LM[A-ZĐ]*(?:[.-][A-ZĐ]+)*/u.exec(tidy) ?? [];
+  return code === undefined ? undefined : { code, rest: tidy.replace(code, "") };
+}
+
+/** Whether typed text is the number of a province's decision, such as `03/QĐ-LM`. */
+export function citesProvincialDecision(text: string): boolean {
+  const { code = "" } = findIssuerCode(text) ?? {};
+  return isProvincialIssuerCode(code) && parseDecisionNumber(text, [`QĐ-${code}`]).number !== undefined;
+}
 
 /**
  * Returns the code of the paper that an alliance filed last. With `at`, it is the code as it stood then, so that a

@@ -9,6 +9,7 @@ import { page, type PageRequest } from "#functions/serving/page.ts";
 import type { DecisionNumber } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { parseDecisionNumber, parseYear } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { citesProvincialDecision } from "#schemas/submissions/issuer-code.rules.ts";
 import { listArchivedNumbers, archiveDependencies } from "../archive/archived-decisions.ts";
 import { isSameOriginRequest, parseFileDigests } from "./file-comparison.rules.ts";
 import type { DecisionVerification } from "./published-facts.rules.ts";
@@ -86,7 +87,9 @@ async function handleLookupForm(deps: VerifyDeps, request: VerifyRequest): Promi
 async function lookUpNumber(deps: VerifyDeps, request: VerifyRequest): Promise<Reply> {
   const { pageContext, query } = request;
   const formInput = { number: query.get("number") ?? "", year: query.get("year") ?? "" };
-  const { number, year: yearInNumber } = parseDecisionNumber(formInput.number);
+  // A province has its own series, so the national decision with the same number is another paper.
+  const isProvincial = citesProvincialDecision(formInput.number);
+  const { number, year: yearInNumber } = isProvincial ? {} : parseDecisionNumber(formInput.number);
   const hasYearField = formInput.year.trim() !== "";
   const year = hasYearField ? parseYear(formInput.year) : yearInNumber;
 
@@ -94,8 +97,9 @@ async function lookUpNumber(deps: VerifyDeps, request: VerifyRequest): Promise<R
   if (number !== undefined && !hasYearField) return lookUpInAllYears(deps, request, number);
 
   const messages = verifyMessages[pageContext.language];
+  const numberError = isProvincial ? messages.numberProvincial : messages.numberWrong;
   const errors = [
-    ...(number === undefined ? [{ field: "number", message: messages.numberWrong }] : []),
+    ...(number === undefined ? [{ field: "number", message: numberError }] : []),
     ...(hasYearField && year === undefined ? [{ field: "year", message: messages.yearWrong }] : []),
   ];
   return htmlReply(pageContext, VerifyFormPage, { formInput, errors, compared: undefined }, 422);

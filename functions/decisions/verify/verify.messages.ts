@@ -12,6 +12,8 @@ export const verifyMessages = defineMessages({
     chooseYear: "Số quyết định được đánh lại mỗi năm. Hãy chọn năm ghi trong ngày của quyết định.",
     act: "Kiểm tra quyết định",
     numberWrong: "Số quyết định chưa đọc được. Hãy nhập như 178 hoặc 178/QĐ-LMHTXVN.",
+    numberProvincial:
+      "Đây là ký hiệu của Liên minh cấp tỉnh; xin hỏi Liên minh đã ra quyết định. Trang này chỉ tra quyết định có ký hiệu QĐ-LMHTXVN.",
     yearWrong: "Năm chưa đúng. Hãy nhập đủ bốn chữ số, ví dụ 2019.",
     title: (number: string) => `Quyết định số ${number}`,
     real: "Quyết định này do Liên minh HTX Việt Nam ban hành",
@@ -119,6 +121,8 @@ export const verifyMessages = defineMessages({
     chooseYear: "Numbers start again each year. Choose the year in the date of the decision.",
     act: "Check the decision",
     numberWrong: "The number could not be read. Type it like 178 or 178/QĐ-LMHTXVN.",
+    numberProvincial:
+      "This is a provincial alliance’s code, so ask the alliance that decided. This page finds only decisions with the code QĐ-LMHTXVN.",
     yearWrong: "The year is not valid. Enter four digits, for example 2019.",
     title: (number: string) => `Decision ${number}`,
     real: "This decision was issued by the Vietnam Cooperative Alliance",

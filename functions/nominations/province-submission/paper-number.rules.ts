@@ -3,7 +3,7 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { DecisionNumber, Language } from "#schemas/primitives.ts";
 import { parseDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { getIssuerCode, isProvincialIssuerCode, usualIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
+import { findIssuerCode, getIssuerCode, isProvincialIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { issuerCodeMessages } from "./issuer-code.messages.ts";
 import { formatSubmissionNumber, getKindCode, getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
@@ -22,20 +22,9 @@ export function parsePaperNumber(text: string, paper: Paper): Partial<TypedNumbe
   return { ...parseDecisionNumber(text, [code]), issuerCode };
 }
 
-/** Finds an alliance's code in typed text, and returns it in capitals with the text around it. */
-function findIssuerCode(text: string): { readonly code: string; readonly rest: string } | undefined {
-  const tidy = text
-    .toUpperCase()
-    .replaceAll("Ð", "Đ")
-    .replaceAll(/ ?[-–—‑] ?/gu, "-")
-    .replace(/L[ .-]?M[ .-]?H[ .-]?T[ .-]?X/u, usualIssuerCode);
-  const [code] = /LM[A-ZĐ]*(?:[.-][A-ZĐ]+)*/u.exec(tidy) ?? [];
-  return code === undefined ? undefined : { code, rest: tidy.replace(code, "") };
-}
-
 /**
- * The field for a paper's number, in a form that also has its `date`, and perhaps its `issuerCode`. It has no numeric keyboard, on which a phone
- * could not type `47a`.
+ * The field for a paper's number, in a form that also has its `date`, and perhaps its `issuerCode`. It has no numeric
+ * keyboard, on which a phone could not type `47a`.
  */
 export function paperNumberField(
   texts: FieldTexts & { readonly error: string },

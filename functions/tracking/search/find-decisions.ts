@@ -5,6 +5,7 @@ import { loadManagedProvinces } from "#functions/registry/organisations/managed-
 import { locateDossiers, maxLocatedPerList } from "#functions/work/located/load-located.ts";
 import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import { parseDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { citesProvincialDecision } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { DecisionResult } from "./search.page.tsx";
 
@@ -18,7 +19,7 @@ export async function findDecisions(
   text: string,
 ): Promise<DecisionResult[]> {
   const { number, year } = parseDecisionNumber(text);
-  if (number === undefined) return [];
+  if (number === undefined || citesProvincialDecision(text)) return [];
   const thisYear = yearOf(toLocalDate(deps.clock.now()));
   const years = year === undefined ? Array.from({ length: searchedYears }, (_, age) => thisYear - age) : [year];
   const provinces = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);

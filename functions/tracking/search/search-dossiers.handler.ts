@@ -11,6 +11,7 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { parseReferences } from "#schemas/nominations/reference.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { parseDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { citesProvincialDecision } from "#schemas/submissions/issuer-code.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import { findDecisions } from "./find-decisions.ts";
@@ -92,7 +93,7 @@ async function searchAsName(
   if (parseContact(text)) return results.people.length > 0 ? { results } : { problem: "contact" };
 
   const isDecisionNumber = /[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined;
-  if (isDecisionNumber) return { problem: "decision" };
+  if (isDecisionNumber || citesProvincialDecision(text)) return { problem: "decision" };
 
   const narrowed = await findNarrowedSearch(deps, text, results);
   if (narrowed !== undefined) return `${routes.search()}?q=${encodeURIComponent(narrowed)}`;

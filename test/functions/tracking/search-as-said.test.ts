@@ -97,7 +97,7 @@ describe("searching, in order", { shuffle: false }, () => {
           expect((await search(q, who)).text).toContain("Không thấy đơn vị");
     });
 
-    it.each(["03/QĐ-LMHTX", "99/2021", "QĐ 99"])("says that no decision has the number %s", async (q) => {
+    it.each(["03/QĐ-LMHTX", "03/QĐ-LM", "99/2021", "QĐ 99"])("says that no decision has the number %s", async (q) => {
       expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
     });
 
