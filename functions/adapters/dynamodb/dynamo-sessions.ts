@@ -127,6 +127,9 @@ export function dynamoSessions(table: WorkTable): SessionStore {
       return heads.filter(isSessionUnfinished);
     },
 
+    listAwaitingScoreIds: async (scope) =>
+      (await table.getMany(BodySessionsRow, scope.map(bodySessionsKey))).flatMap((row) => row.awaitingScoreIds ?? []),
+
     findClusterYear: (clusterId, year) => findClusterYear(table, clusterId, year),
     ...createMeetingMethods(table),
     listBySeason,

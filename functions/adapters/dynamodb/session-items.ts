@@ -187,5 +187,6 @@ function chunkBySize<Item>(items: readonly Item[]): Item[][] {
 export const BodySessionsRow = z.object({
   sessionIds: z.array(Id),
   meetingIds: z.array(Id).optional(),
+  awaitingScoreIds: z.array(Id).optional(),
   version: z.int().positive(),
 });

@@ -2,6 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import { votingScopes } from "../stages/desk-actions.rules.ts";
+import { loadBlocCorrections } from "./load-bloc-corrections.ts";
 import { findStageTurn, findTurn, selectTurnFacts, type Turn, type TurnFacts, type TurnRecords } from "./turn.rules.ts";
 
 type TurnDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "sessions">;
@@ -28,13 +29,14 @@ export async function loadTurnFacts(deps: TurnDeps, nomination: ListedNomination
 
 async function loadTurnRecords(deps: TurnDeps, nominations: readonly ListedNomination[]): Promise<TurnRecords> {
   const scopes = nominations.flatMap(votingScopes);
-  const [sessions, counts, decisions] = await Promise.all([
+  const [sessions, counts, decisions, corrected] = await Promise.all([
     scopes.length === 0 ? [] : deps.sessions.listInProgress(scopes),
     loadDecisionCounts(deps, nominations),
     Promise.all(listDecisionIds(nominations).map((id) => deps.decisions.find(id))),
+    loadBlocCorrections(deps, nominations),
   ]);
 
-  return { sessions, counts, decisions: decisions.filter((one) => one !== undefined) };
+  return { sessions, counts, corrected, decisions: decisions.filter((one) => one !== undefined) };
 }
 
 /** Loads the counters, which tell whether another awardee blocks a decision, if any of these awaits one. */

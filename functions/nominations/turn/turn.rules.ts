@@ -13,7 +13,9 @@ import { findRevisingOfficeSeat } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { administratorSeat, type Deadline, deskSeat } from "#schemas/work/obligation.ts";
+import type { VoteConditions } from "#schemas/work/work-records.ts";
 import { isListedIn } from "../lifecycle/listing.rules.ts";
+import { isBlocAwaitingScore } from "../scores/correction/score-correction.rules.ts";
 import { lacksBloc } from "../stages/desk-actions.rules.ts";
 import { findCoveringSession, isOnList } from "../stages/waiting.rules.ts";
 import { findDecisionStep, leaderSeats, withPassingOn } from "./decision-step.rules.ts";
@@ -76,7 +78,7 @@ export type NamedTurn = {
 /** A nomination does not change when a vote opens or its decision moves on, so those records overrule it. */
 export type TurnFacts = {
   readonly nomination: ListedNomination;
-  readonly vote?: { readonly session: SessionSummary | undefined } | undefined;
+  readonly vote?: Pick<VoteConditions, "awaitsScore" | "session"> | undefined;
   readonly decision?: Decision | undefined;
   readonly isDecisionBlocked?: boolean | undefined;
   /** Set for a reader who may not see the session, because a tie is part of an unannounced result. */
@@ -88,14 +90,17 @@ export type TurnRecords = {
   readonly sessions: readonly SessionSummary[];
   readonly decisions: readonly Decision[];
   readonly counts?: readonly OpenCount[];
+  /** The nominations whose score is being corrected. */
+  readonly corrected?: readonly ListedNomination[];
 };
 
 /** Picks a nomination's facts from the records of a whole list. */
 export function selectTurnFacts(
   nomination: ListedNomination,
-  { sessions, decisions, counts = [] }: TurnRecords,
+  { sessions, decisions, counts = [], corrected = [] }: TurnRecords,
 ): TurnFacts {
-  const vote = { session: findCoveringSession(nomination, sessions) };
+  const session = findCoveringSession(nomination, sessions);
+  const vote = { session, awaitsScore: isBlocAwaitingScore(nomination, corrected) };
   const decision = decisions.find(({ id }) => id === nomination.decisionId);
   return { nomination, vote, decision, isDecisionBlocked: decision && isDecisionBlocked(decision, counts) };
 }
@@ -168,7 +173,7 @@ function findDecisionTurn(facts: TurnFacts, now: Instant): Turn {
 /** While its body votes, nobody is asked to open another vote, so a nominee who was left out has no deadline. */
 function findVoteTurn({ nomination, vote }: TurnFacts, now: Instant): Turn {
   const turn = toStoredTurn(nomination, findOpeningSubject(nomination, now), now);
-  if (nomination.proposedScore) return { ...turn, waitsFor: "score", deadline: undefined };
+  if (awaitsScore({ nomination, vote })) return { ...turn, waitsFor: "score", deadline: undefined };
 
   const session = vote?.session;
   if (!session || nomination.blocMeeting) return turn;
@@ -178,6 +183,12 @@ function findVoteTurn({ nomination, vote }: TurnFacts, now: Instant): Turn {
   return takesBallots
     ? { ...turn, session, waitsFor: "ballots", deadline: { due: session.closesAt } }
     : { ...turn, session, waitsFor: "result", deadline: undefined };
+}
+
+/** A correction stops its whole bloc, except for the dossiers that a running vote or a meeting has taken. */
+export function awaitsScore({ nomination, vote }: TurnFacts): boolean {
+  if (nomination.proposedScore) return true;
+  return vote?.awaitsScore === true && !vote.session && !nomination.blocMeeting;
 }
 
 function findOpeningSubject(nomination: ListedNomination, now: Instant): WaitSubject {

@@ -54,9 +54,12 @@ export type NominationChange = {
   readonly submitter?: Organisation | undefined;
   /**
    * How many openings its bloc had, for a change that must precede the vote. The write counts as one more, so of this
-   * change and a concurrent vote or meeting, the later throws `StaleWrite`.
+   * change and a concurrent vote or meeting, the later throws `StaleWrite`. `awaitingScoreIds` are the bloc's as they
+   * were read. The write adds or removes this nomination.
    */
-  readonly beforeVote?: { readonly clusterId: string; readonly openings: number } | undefined;
+  readonly beforeVote?:
+    | { readonly clusterId: string; readonly openings: number; readonly awaitingScoreIds: readonly string[] }
+    | undefined;
   readonly events: readonly NewEvent[];
   /** The stage record to write. Its version is the optimistic lock (0 for a new record). */
   readonly stage?: StageRecord;

@@ -79,6 +79,10 @@ export type SessionStore = {
   readonly listInProgress: (
     scope: readonly Pick<SessionSummary, "seasonId" | "body" | "clusterId">[],
   ) => Promise<SessionSummary[]>;
+  /** Lists the nominations whose score's correction the given blocs wait for. It may name one that has ended since. */
+  readonly listAwaitingScoreIds: (
+    scope: readonly Pick<SessionSummary, "seasonId" | "body" | "clusterId">[],
+  ) => Promise<string[]>;
   /** Lists summaries of all sessions of a season, newest first. */
   readonly listBySeason: (seasonId: string) => Promise<SessionSummary[]>;
   /** Lists one page of summaries of a season's sessions, newest first. */

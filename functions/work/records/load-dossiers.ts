@@ -1,8 +1,10 @@
 import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
+import { isBlocAwaitingScore } from "#functions/nominations/scores/correction/score-correction.rules.ts";
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type SessionScope, findCoveringSession } from "#functions/nominations/stages/waiting.rules.ts";
 import { withListSubmitAttempts } from "#functions/nominations/submit/list-submit-attempts.ts";
+import { loadBlocCorrections } from "#functions/nominations/turn/load-bloc-corrections.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
@@ -130,9 +132,8 @@ function loadOnce<Value>(loaded: Map<string, Value>, key: string, load: () => Va
 
 type BodyConditions = Omit<VoteConditions, "session"> & { readonly sessions: readonly SessionSummary[] };
 
-function toVoteConditions({ cluster, seats, canOnlyMeet, sessions }: BodyConditions, nomination: ListedNomination) {
-  const session = findCoveringSession(nomination, sessions);
-  return { cluster, seats, canOnlyMeet, session };
+function toVoteConditions({ sessions, ...conditions }: BodyConditions, nomination: ListedNomination) {
+  return { ...conditions, session: findCoveringSession(nomination, sessions) };
 }
 
 type VoteInput = {
@@ -142,7 +143,7 @@ type VoteInput = {
 };
 
 async function loadVoteConditions(
-  { registry, sessions }: DossierDeps,
+  { nominations, registry, sessions }: DossierDeps,
   { nomination, scope, pendingSeason }: VoteInput,
   known: KnownRecords,
 ): Promise<BodyConditions | undefined> {
@@ -161,9 +162,10 @@ async function loadVoteConditions(
     return { cluster, seats, canOnlyMeet: isSmall && (await hasOpenedSession({ registry, sessions }, cluster)) };
   };
 
-  const [running, voters] = await Promise.all([
+  const [running, voters, corrected] = await Promise.all([
     (isProvincial(nomination) ? undefined : known.sessions) ?? sessions.listInProgress([scope]),
     loadVoters(),
+    loadBlocCorrections({ nominations, sessions }, [nomination]),
   ]);
-  return voters && { ...voters, sessions: running };
+  return voters && { ...voters, sessions: running, awaitsScore: isBlocAwaitingScore(nomination, corrected) };
 }

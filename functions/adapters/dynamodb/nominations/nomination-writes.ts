@@ -158,12 +158,14 @@ const buildDecisionVersionBump = ({ id, version }: Pick<Decision, "id" | "versio
 });
 
 function buildOpeningsBump(
-  { seasonId }: Nomination,
-  { clusterId, openings }: NonNullable<NominationChange["beforeVote"]>,
+  { id, seasonId, proposedScore }: Nomination,
+  { clusterId, openings, awaitingScoreIds }: NonNullable<NominationChange["beforeVote"]>,
 ): TableWrite {
   const key = keys.bodySessions(seasonId, "cluster", clusterId);
-  if (openings === 0) return { put: { ...key, sessionIds: [], version: 1 }, when: "absent" };
-  return { at: key, set: { version: openings + 1 }, when: { version: openings } };
+  const others = awaitingScoreIds.filter((other) => other !== id);
+  const fields = { awaitingScoreIds: proposedScore ? [...others, id] : others, version: openings + 1 };
+  if (openings === 0) return { put: { ...key, sessionIds: [], ...fields }, when: "absent" };
+  return { at: key, set: fields, when: { version: openings } };
 }
 
 function buildNominationClaim({ id }: Nomination, { isRival, ...claim }: NominationClaim): TableWrite[] {

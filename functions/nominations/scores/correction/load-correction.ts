@@ -24,11 +24,12 @@ export async function loadScoreLock(
   const clusterId = nomination.clusterId ?? (await findBlocId(deps, nomination));
   if (clusterId === undefined) return { lock: findScoreLock(nomination) };
 
-  const history = await deps.sessions.listByBody(
-    { seasonId: nomination.seasonId, body: "cluster", clusterId },
-    ({ listedIds }) => listedIds?.includes(nomination.id) ?? true,
-  );
-  return { lock: findScoreLock(nomination, history), beforeVote: { clusterId, openings: history.openings } };
+  const scope = { seasonId: nomination.seasonId, body: "cluster", clusterId } as const;
+  const history = await deps.sessions.listByBody(scope, ({ listedIds }) => listedIds?.includes(nomination.id) ?? true);
+  // Read after `openings`, which then covers them.
+  const awaitingScoreIds = await deps.sessions.listAwaitingScoreIds([scope]);
+  const beforeVote = { clusterId, openings: history.openings, awaitingScoreIds };
+  return { lock: findScoreLock(nomination, history), beforeVote };
 }
 
 /** A bloc can vote on a dossier that does not name it yet, because its unit was placed there later. */

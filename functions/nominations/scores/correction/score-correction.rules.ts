@@ -57,3 +57,8 @@ export function isSecondScorer(nomination: ListedNomination, person: Person): bo
 /** Selects the nominations for whose score a bloc's vote or meeting must wait. */
 export const selectAwaitingScore = <Item extends ListedNomination>(nominations: readonly Item[]): Item[] =>
   nominations.filter(({ proposedScore }) => proposedScore !== undefined);
+
+/** Whether one of these corrections keeps a nomination's bloc from voting or meeting. */
+export const isBlocAwaitingScore = (nomination: ListedNomination, corrected: readonly ListedNomination[]): boolean =>
+  nomination.clusterId !== undefined &&
+  corrected.some(({ seasonId, clusterId }) => seasonId === nomination.seasonId && clusterId === nomination.clusterId);

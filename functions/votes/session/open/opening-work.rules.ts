@@ -3,6 +3,7 @@ import {
   administratorTakesOver,
   currentStageName,
 } from "#functions/nominations/dossier/dossier-work.rules.ts";
+import { awaitsScore } from "#functions/nominations/turn/turn.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
@@ -200,7 +201,7 @@ function askNoEarlierThan(work: OpeningTask, askedAt: Instant): OpeningTask {
 function findVoteWaitReason(nomination: ListedNomination, vote: VoteConditions, now: Instant): WaitReason | undefined {
   // A meeting's record can be confirmed while a ballot runs on other nominees.
   if (nomination.blocMeeting) return undefined;
-  if (nomination.proposedScore) return "score";
+  if (awaitsScore({ nomination, vote })) return "score";
   if (vote.session) return "session";
   // A bloc with too few voters can still decide in a meeting.
   if (lacksCluster(nomination) || isProvincial(nomination)) return undefined;

@@ -1,9 +1,14 @@
 // @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
+import { keys } from "#functions/adapters/dynamodb/keys.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { verifyNominations } from "#functions/audit/verify/verify-nominations.ts";
+import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
 import { correctScore } from "#functions/nominations/scores/correction/correct-score.handler.ts";
+import { loadStageTurn } from "#functions/nominations/turn/load-turns.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { buildExportedHistory } from "#functions/reports/export/history.rules.ts";
 import { answerMeeting } from "#functions/votes/bloc-meeting/answer-meeting.handler.ts";
@@ -12,6 +17,8 @@ import { openSessionRoute } from "#functions/votes/session/open/open-session.han
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { loadWaits } from "#functions/work/stalls/load-waits.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range } from "#test/support/bloc-fixture.ts";
@@ -24,8 +31,7 @@ const id = anId("n", 1);
 const reason = "Gõ nhầm hai chữ số";
 
 /** Unit 1 has 59 points and unit 2 has 90. `lan` and `hai` review in their province. */
-async function start() {
-  const seats = [["reviewer", "lm-kon-tum", "hai"]] as const;
+async function start(seats: (readonly [string, string, string])[] = [["reviewer", "lm-kon-tum", "hai"]]) {
   deps = await blocFixture({ blocs: [aBloc(1, range(1, 6))], season: { flagsPerCluster: 1 }, seats });
   await deps.nominate(1, 59);
   await deps.nominate(2, 90);
@@ -123,6 +129,68 @@ describe("a correction", () => {
     expect(await readScores()).toEqual([96.5, undefined]);
   });
 
+  it.each([
+    ["the province has no other reviewer", []],
+    [
+      "the other reviewer works at the nominee",
+      [
+        ["reviewer", "lm-kon-tum", "hai"],
+        ["officer", "mau-1", "hai"],
+      ],
+    ],
+  ] as const)("is the desk's task if %s", async (_case, seats) => {
+    await start([...seats]);
+    await correct();
+    await sweepDeadlines(deps);
+    expect(await listTaskKinds("desk")).toContain("score");
+    expect((await confirm("lan")).status).toBe(403);
+    await confirm("desk");
+    expect(await readScores()).toEqual([96.5, undefined]);
+  });
+
+  it("is neither open to a reviewer who works at the nominee, nor her task", async () => {
+    await start([
+      ["reviewer", "lm-kon-tum", "hai"],
+      ["officer", "mau-1", "hai"],
+    ]);
+    await correct();
+    expect(await listTaskKinds("hai")).not.toContain("score");
+    await expect(confirm("hai")).rejects.toThrow(Forbidden);
+    await expect(post("hai", { act: "withdraw" })).rejects.toThrow(Forbidden);
+  });
+
+  it("stays the second person's task after its author has left", async () => {
+    await start();
+    await correct();
+    const roles = deps.viewer("lan").seats.map((seat) => ({ ...seat, until: "2022-10-01" }));
+    await deps.importRegistryFile(RegistryFile.parse({ roles }));
+    expect(await listTaskKinds("hai")).toContain("score");
+    await confirm("hai");
+    expect(await readScores()).toEqual([96.5, undefined]);
+  });
+
+  it("is not replaced by a different one while it waits", async () => {
+    await start();
+    await correct();
+    expect((await post("hai", { act: "correct", score: "80", reason })).status).toBe(409);
+    expect(await readScores()).toEqual([59, 96.5]);
+  });
+
+  it.each([{ appraisedScore: 99 }, { appraisedScore: 59 }])("verifies, unless it is changed to %j", async (set) => {
+    await start();
+    await correct();
+    await confirm("hai");
+    const stores = { ...deps, checkpoints: { listAll: () => Promise.resolve([]) } } as never;
+    const listChanged = async () =>
+      (await verifyNominations(stores, [id])).checks
+        .flatMap(({ differences }) => differences)
+        .filter((difference) => difference.includes("was changed"));
+    expect(await listChanged()).toEqual([]);
+
+    await dynamoWorkTable(localConfig.tables.work).write([{ at: keys.nomination(id), set }]);
+    expect(await listChanged()).toEqual([expect.stringContaining("nomination was changed after it was recorded")]);
+  });
+
   it("is the second person's task and turn until it is answered", async () => {
     await start();
     await correct();
@@ -194,6 +262,44 @@ describe("a waiting correction", () => {
 
     await post("lan", { act: "withdraw" });
     expect((await deps.openVote("can-bo-1", units)).status).toBe(303);
+  });
+
+  it.each([
+    ["confirmed", () => confirm("hai")],
+    ["withdrawn", () => post("hai", { act: "withdraw" })],
+    ["ended with its dossier", () => withdrawDossier(deps, id, deps.viewer("can-bo-1").seats[0]!)],
+  ])("pauses the leader's task and the rivals' deadline, until it is %s", async (_ending, end) => {
+    await start();
+    const readRivalsTurn = async () => loadStageTurn(deps, await deps.findNomination(2));
+    await correct();
+    expect(await listTaskKinds("can-bo-1")).not.toContain("blocSession");
+    expect(await readRivalsTurn()).toMatchObject({ waitsFor: "score", deadline: undefined });
+
+    await end();
+    expect(await listTaskKinds("can-bo-1")).toContain("blocSession");
+    expect((await readRivalsTurn())?.waitsFor).toBe("vote");
+  });
+
+  it("pauses its bloc also after another dossier's correction has ended", async () => {
+    await start();
+    await deps.nominate(3);
+    const other = anId("n", 2);
+    const postForOther = async (fields: Record<string, string>) => {
+      const form = { ...fields, seen: String((await deps.findNomination(2)).eventCount) };
+      await correctScore(deps, deps.request("lan", `/nominations/${other}/correct-score`, form, { id: other }));
+    };
+    await correct();
+    await postForOther({ act: "correct", score: "80", reason });
+    await postForOther({ act: "withdraw" });
+    expect(await listTaskKinds("can-bo-1")).not.toContain("blocSession");
+  });
+
+  it("does not pause a vote that runs without its dossier", async () => {
+    await start();
+    await deps.openVote("can-bo-1", [2]);
+    await correct();
+    expect(await readScores()).toEqual([59, 96.5]);
+    expect((await loadStageTurn(deps, await deps.findNomination(2)))?.waitsFor).toBe("ballots");
   });
 
   it("keeps a meeting from being entered or sent", async () => {
