@@ -7,6 +7,7 @@ import {
 } from "#functions/votes/session/open/check-session-eligibility.ts";
 import { validatePlaces, withFlagPlaces } from "#functions/votes/session/open/list-places.rules.ts";
 import { countMissingVoters } from "#functions/votes/session/open/opening-work.rules.ts";
+import { planTimeToVote } from "#functions/votes/session/open/time-to-vote.ts";
 import type { SessionBody } from "#functions/votes/session/session-body.rules.ts";
 import {
   loadWaitingListWithHistory,
@@ -16,13 +17,10 @@ import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { extendDeadline } from "#schemas/rules/deadline.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { stopsHolder, type WaitHistory } from "#schemas/values/wait.ts";
-import { extendedDueDate } from "#schemas/values/working-days.ts";
 import type { DossierRecord, VoteConditions } from "#schemas/work/work-records.ts";
 
 type ObstacleDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions">;
@@ -56,16 +54,6 @@ export function createVoteObstacleMarker(
     const after = isRemoved ? await planTimeToVote(deps, marked) : marked;
     return saveEdit(deps, { before: nomination, after, events: [] });
   };
-}
-
-/** The holder could not open the vote until now, so the delay is not his. The end of a block gives time of its own. */
-async function planTimeToVote({ clock, nominations }: ObstacleDeps, nomination: Nomination): Promise<Nomination> {
-  const stage = await nominations.findStage(nomination.id, nomination.visit);
-  if (!stage || stage.answer || isBlocked(nomination)) return nomination;
-
-  const at = clock.now();
-  const due = extendedDueDate(stage, at);
-  return due === stage.due ? nomination : extendDeadline(nomination, { at, to: due, reason: "obstacle-removed" });
 }
 
 /** Lists and the API do not read a cluster's seats, so they need this mark to name the desk in place of its leader. */

@@ -280,6 +280,15 @@ describe("a waiting correction", () => {
     expect((await readRivalsTurn())?.waitsFor).toBe("vote");
   });
 
+  it("leaves its bloc five working days to vote, however long it waited", async () => {
+    await start();
+    await correct();
+    deps.setNow("2022-12-05T03:00:00.000Z");
+    await confirm("hai");
+    const nominations = await Promise.all([1, 2].map(deps.findNomination));
+    expect(nominations.map(({ due }) => due?.slice(0, 10))).toEqual(["2022-12-12", "2022-12-12"]);
+  });
+
   it("pauses its bloc also after another dossier's correction has ended", async () => {
     await start();
     await deps.nominate(3);

@@ -19,7 +19,7 @@ const waiting = aNominationInStage(at, ["cluster-vote", "dispatch"], {
   appraisedScore: 59,
   clusterId: "khoi-1",
 });
-const changed = (changes: object) => ({ ...waiting, ...changes }) as Nomination;
+const changed = (changes: object): Nomination => ({ ...waiting, ...changes });
 
 it.each([
   ["that waits for its bloc", {}, undefined],
