@@ -283,10 +283,10 @@ describe("a waiting correction", () => {
   it("leaves its bloc five working days to vote, however long it waited", async () => {
     await start();
     await correct();
-    deps.setNow("2022-12-05T03:00:00.000Z");
+    deps.setNow("2023-03-06T03:00:00.000Z");
     await confirm("hai");
     const nominations = await Promise.all([1, 2].map(deps.findNomination));
-    expect(nominations.map(({ due }) => due?.slice(0, 10))).toEqual(["2022-12-12", "2022-12-12"]);
+    expect(nominations.map(({ due }) => due?.slice(0, 10))).toEqual(["2023-03-13", "2023-03-13"]);
   });
 
   it("pauses its bloc also after another dossier's correction has ended", async () => {
