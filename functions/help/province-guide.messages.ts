@@ -17,6 +17,7 @@ import { organisationMessages } from "#functions/registry/organisations/organisa
 import { chooseProvinceMessages } from "#functions/registry/setup/choose-province.messages.ts";
 import { provinceSeasonMessages } from "#functions/seasons/province-season.messages.ts";
 import { traceMessages } from "#functions/tracking/trace/trace.messages.ts";
+import { signedMinutesMessages } from "#functions/votes/minutes/signed-minutes.messages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { type HelpLink, nameButtons, namePages } from "./guide-names.messages.ts";
@@ -49,6 +50,7 @@ const nameProvinceButtons = (language: Language) => ({
   dossier: nominationMessages[language],
   declareAndSubmit: submitMessages[language].declareAndAct,
   bloc: blocMessages[language].actions,
+  signMinutes: signedMinutesMessages[language].title,
   commend: provinceSeasonMessages[language].commend,
   submission: getSubmissionMessages(language),
   issuerCode: issuerCodeMessages[language].label,
@@ -88,10 +90,10 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Trả lời trong hạn ghi trên hồ sơ. Thời hạn hiện hành là ${daysOf("province-review")} ngày làm việc.
       Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm, có thể lẻ nửa điểm như 96,5.`,
     "Khối bình xét": lines`
-      Khi đã đủ hồ sơ, ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư.
+      Khi đã đủ hồ sơ, ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư. Có kết quả thì mở phiên đó, chọn ${button.signMinutes} trước khi đóng gói bộ hồ sơ.
       Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
     "Tặng giấy khen": lines`
-      Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ.
+      Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ. Ghi Ông hoặc Bà trước tên người; nếu không, giấy khen đoán theo tên đệm Văn, Thị, hoặc in “Ông (Bà)”.
       Trước khi trình ký, xem ô ${button.issuerCode}: ghi LM thì số in thành 03/QĐ-LM. Tờ trình, thông báo và báo cáo sau đó theo ký hiệu của văn bản ghi nhận gần nhất.
       Quyết định không có điều về tiền thưởng; nếu cần, tự thêm vào bản Word.
       Để trống số. Trình ký quyết định, xin văn thư cấp số, tải bản đã ký lên, ghi số và ngày, rồi bấm ${button.recordDecision}.
@@ -103,8 +105,8 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Bấm ${button.answer.pack}, tải về và tự gửi đi: hệ thống không chuyển văn bản. Thư mục của từng hồ sơ mang số thứ tự như trong tờ trình.`,
     "Ghi nhận trả lời": lines`
       Có quyết định thì mở tờ trình ở trang ${page.submissions}, tải quyết định lên, đánh dấu từng tên hoặc đánh dấu một ô cho tất cả, bấm ${button.answer.act}.
-      Người thẩm định khác hoặc người quản trị xác nhận ở trang ${page.earlierAwards}, cả với giấy khen.
-      Tra cứu ai đã được khen ở trang ${page.awards}.`,
+      Người thẩm định khác hoặc người quản trị xác nhận ở trang ${page.earlierAwards}, cả với giấy khen. Chưa có người thứ hai thì người quản trị mở Liên minh tỉnh ở trang ${page.units}, bấm ${button.unit.appoint}.
+      Tra cứu ai đã được khen, hoặc tải danh sách của một năm về Excel, ở trang ${page.awards}.`,
     "Báo cáo, nộp lưu": lines`
       Tải báo cáo năm (Word) ở trang ${page.province}, rồi viết tiếp những chỗ được tô màu. Điều gì hệ thống không có ghi nhận, như giao ước ký trên giấy, thì báo cáo để ông/bà viết.
       Tháng 6, tải báo cáo 6 tháng đầu năm cũng ở trang đó. Báo cáo này tính theo ngày của văn bản: trình tháng 12, có quyết định tháng 2 thì chỉ tính là được tặng.
@@ -151,7 +153,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Mở danh sách ở trang ${page.oldRegister}. Sai một hàng thì bấm vào tên, chọn ${button.entry.withdraw}. Sai nhiều thì chọn ${button.register.withdraw}.
       Sửa tệp rồi nạp lại. Hàng đã có không bị ghi hai lần.`,
     "Ghi sai khen thưởng đã được tặng": lines`
-      Sai tên, hình thức, số hay ngày của văn bản trả lời hoặc quyết định giấy khen, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
+      Sai tên, danh xưng, hình thức, số hay ngày của văn bản trả lời hoặc quyết định giấy khen, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
       Nhập sai số hay ngày của tờ trình: mở tờ trình, chọn ${button.renumber}. Người thứ hai xác nhận.
       Sai ký hiệu thì sửa như sai số, và ghi cả ký hiệu: 03/QĐ-LM. Tệp PDF của hệ thống đã được ký số thì giữ ký hiệu đã in.
       Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
@@ -185,10 +187,10 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       At ${page.home}, press ${button.openReview} or ${button.beginReviews}. Answer by the date on the dossier. The current rule allows ${daysOf("province-review")} working days.
       Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score, which may have a half point, such as 96.5.`,
     "Blocs vote": lines`
-      Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email.
+      Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email. Once it has a result, open it and choose ${button.signMinutes} before you pack the bundle.
       After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
     "Grant commendations": lines`
-      At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed.
+      At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed. Put Ông or Bà before a person’s name. Otherwise the certificate guesses from the middle name Văn or Thị, or prints both.
       Before it is signed, check ${button.issuerCode}: LM prints as 03/QĐ-LM. Later submissions, notices and reports follow the last filed paper’s code.
       The decision has no article on prize money. If you need one, add it in Word.
       Leave the number empty. Have the decision signed and numbered, upload it, enter its number and date, and press ${button.recordDecision}.
@@ -200,8 +202,8 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       Press ${button.answer.pack}, download the bundle and send it yourself. The system delivers nothing. Each dossier’s folder has its number in the submission.`,
     "Record the answer": lines`
       When a decision arrives, open the submission at ${page.submissions}, upload the decision, tick each name or the one box for all, and press ${button.answer.act}.
-      Another reviewer or the administrator confirms at ${page.earlierAwards}, also for commendations.
-      Look up who holds an award at ${page.awards}.`,
+      Another reviewer or the administrator confirms at ${page.earlierAwards}, also for commendations. If there is nobody else, the administrator opens the alliance at ${page.units} and presses ${button.unit.appoint}.
+      Look up who holds an award, or download a year’s list for Excel, at ${page.awards}.`,
     "Report and archive": lines`
       Download the year’s report (Word) at ${page.province}, and complete its highlighted places. Whatever is not on record, such as pledges on paper, is left for you to write.
       In June, download the half-year’s report there. It counts by the papers’ dates, so a December proposal that is decided in February counts only as granted.
@@ -248,7 +250,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       Open the list at ${page.oldRegister}. For one wrong row, open its name and choose ${button.entry.withdraw}. For many, choose ${button.register.withdraw}.
       Correct the file and load it again. No row is saved twice.`,
     "A granted award was recorded wrongly": lines`
-      For a wrong name or award, a wrong number or date of an answer or a commendation, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
+      For a wrong name, form of address or award, a wrong number or date of an answer or a commendation, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
       For a submission’s mistyped number or date, open it and choose ${button.renumber}. A second person confirms.
       Correct a wrong code like a wrong number, and type both: 03/QĐ-LM. A generated PDF that was signed digitally keeps the code that it prints.
       If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
