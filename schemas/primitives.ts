@@ -106,3 +106,7 @@ export type Language = z.infer<typeof Language>;
 /** A decision's number. The office's register may add one letter: `203a` is independent of 203, and follows it. */
 export const DecisionNumber = z.union([PositiveInt, z.string().regex(/^[1-9]\d{0,5}[a-z]$/u)]);
 export type DecisionNumber = z.infer<typeof DecisionNumber>;
+
+/** The form of address before a person's name on a paper. */
+export const Salutation = z.enum(["Ông", "Bà"]);
+export type Salutation = z.infer<typeof Salutation>;

@@ -1,7 +1,16 @@
 import * as z from "zod";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
-import { DecisionNumber, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
+import {
+  DecisionNumber,
+  Id,
+  Instant,
+  LocalDate,
+  NonEmptyString,
+  NonNegativeInt,
+  Salutation,
+  Slug,
+} from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
 import { NumberAndDate } from "../submissions/submission-reference.ts";
 
@@ -48,6 +57,8 @@ export const EarlierAward = z.object({
       line: NonNegativeInt,
       /** The code for the answer and the dossier, which for an award on paper differs from `award`. */
       award: AwardCodeSchema,
+      /** The form of address for a commendation's certificate, if a correction has set it. */
+      salutation: Salutation.optional(),
       /** The line as it stood. A refused one had no award and no entry. `paper` is set if it is corrected. */
       before: z.object({
         name: NonEmptyString,

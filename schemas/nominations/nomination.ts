@@ -10,6 +10,7 @@ import {
   NonNegativeInt,
   PositiveInt,
   NonEmptyString,
+  Salutation,
   Score,
 } from "../primitives.ts";
 import { Seat, Account } from "../registry/registry.ts";
@@ -37,7 +38,7 @@ export const Nominee = z.object({
    */
   namesake: z.string().min(1).max(200).optional(),
   /** How a certificate addresses the person. */
-  salutation: z.enum(["Ông", "Bà"]).optional(),
+  salutation: Salutation.optional(),
 });
 export type Nominee = z.infer<typeof Nominee>;
 

@@ -10,6 +10,7 @@ import {
   NonEmptyString,
   NonNegativeInt,
   PositiveInt,
+  Salutation,
   Slug,
 } from "../primitives.ts";
 import { Account, Person } from "../registry/registry.ts";
@@ -20,6 +21,8 @@ const Outcome = z.object({
   /** The index in the submission's `entries`. */
   entry: NonNegativeInt,
   name: NonEmptyString,
+  /** The form of address for a commendation's certificate, if a correction has set it. */
+  salutation: Salutation.optional(),
   nomineeKind: NomineeKindSchema,
   /** Absent if it was refused. The award may differ from the proposed one. */
   granted: z.object({ award: AwardCodeSchema, earlierAwardId: Id }).optional(),

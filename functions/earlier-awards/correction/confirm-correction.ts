@@ -39,7 +39,7 @@ export async function prepareCorrection(
   entry: EarlierAward,
   actor: Actor,
 ): Promise<Confirmation | undefined> {
-  const { id, corrects, answered, state, nominee: name, nomineeKind, issuer } = entry;
+  const { id, corrects, answered, state, nominee: name, issuer } = entry;
   if (!corrects || !answered || state !== "confirmed") return undefined;
 
   const { submissionId, line, award, before } = corrects;
@@ -62,7 +62,7 @@ export async function prepareCorrection(
     date,
     issuer,
     scan: listScanPages(entry),
-    outcomes: [{ entry: line, name, nomineeKind, granted: { award, earlierAwardId: id } }],
+    outcomes: [buildOutcome(entry, corrects)],
     recorded: { ...answered, as: actor },
     state: "recorded",
     revision: (standing?.revision ?? 0) + 1,
@@ -91,6 +91,13 @@ export async function prepareCorrection(
     nextInLine,
     effects: { replaced: old && markReplaced(old, id, answered), answer, dossier, paper },
   };
+}
+
+function buildOutcome(
+  { id, nominee: name, nomineeKind }: EarlierAward,
+  { line, award, salutation }: NonNullable<EarlierAward["corrects"]>,
+): SubmissionAnswer["outcomes"][number] {
+  return { entry: line, name, ...(salutation && { salutation }), nomineeKind, granted: { award, earlierAwardId: id } };
 }
 
 function markWholePaper({

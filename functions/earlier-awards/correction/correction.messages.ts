@@ -10,6 +10,7 @@ export const correctionMessages = defineMessages({
     after: "Đính chính thành",
     notGranted: "không được khen thưởng",
     name: "Tên đúng",
+    salutation: { label: "Danh xưng trên giấy khen", hint: "Chỉ cần chọn nếu giấy khen in sai, hoặc in “Ông (Bà)”." },
     award: "Hình thức khen thưởng đúng",
     reason: "Lý do đính chính",
     wholePaper: (count: number) => `Nếu sửa số hoặc ngày, sửa cho cả ${count} tên khác của văn bản, ghi dưới đây`,
@@ -38,6 +39,10 @@ export const correctionMessages = defineMessages({
     after: "Corrected to",
     notGranted: "not granted",
     name: "Right name",
+    salutation: {
+      label: "Form of address on the certificate",
+      hint: "Choose one only if the certificate has the wrong one, or “Ông (Bà)”.",
+    },
     award: "Right award",
     reason: "Reason for the correction",
     wholePaper: (count) =>

@@ -44,7 +44,7 @@ export function CorrectionPage({ unit, submission, line, others, isPaperOnly, fo
         ]}
       />
       <Form form={form} action={correctionPath(submission, line.entry)}>
-        <FormFields form={form} names={["name", "award", "number", "date", "wholePaper"]} />
+        <FormFields form={form} names={["name", "salutation", "award", "number", "date", "wholePaper"]} />
         <LineList lines={others} />
         <FormFields form={form} names={["reason"]} />
         <div class="acts">

@@ -9,6 +9,7 @@ import {
   type PaperNumber,
   renumberingFields,
 } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+import { salutationField } from "#functions/nominations/start/start-form.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
@@ -58,6 +59,10 @@ export type CorrectedLine = {
   readonly isPaperOnly: boolean;
 };
 
+/** Only the alliance's own decision has certificates. */
+export const asksSalutation = ({ submission, line, isPaperOnly }: Omit<CorrectedLine, "others">): boolean =>
+  !isPaperOnly && submission.kind === "decision" && line.nomineeKind === "individual";
+
 /** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
 export function correctionForm(
   language: Language,
@@ -76,6 +81,10 @@ export function correctionForm(
   const options = codes.map((value) => ({ value, label: getAward(value).name[language] }));
   return defineForm(language, {
     name: field.when(!isPaperOnly, name),
+    salutation: field.when(
+      asksSalutation({ submission, line, isPaperOnly }),
+      salutationField(language, messages.salutation),
+    ),
     award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
     number: field.when(asksPaper(line), paper.number),
     date: field.when(asksPaper(line), paper.date),

@@ -21,6 +21,7 @@ import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { readPersonName } from "#schemas/values/person-name.ts";
 import { findConfirmerSeat, type PaperLine, type UnitScope } from "../earlier-award.rules.ts";
 import { earlierAwardMessages } from "../earlier-awards.messages.ts";
 import { findRecordedDuplicate, loadUnitAccess } from "../load-entries.ts";
@@ -28,13 +29,13 @@ import { describeLines, loadLinesCiting } from "../paper-lines.ts";
 import { buildCorrection, type Change, findRecordedLine, type RecordedLine } from "./build-correction.ts";
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
-import { asksPaper, correctionForm, readCorrectedNumber } from "./correction.rules.ts";
+import { asksPaper, asksSalutation, correctionForm, readCorrectedNumber } from "./correction.rules.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
 
 /** What a line says once it is corrected. */
-type Wording = Pick<Change, "award" | "date" | "name" | "number">;
+type Wording = Pick<Change, "award" | "date" | "name" | "number" | "salutation">;
 
 /** Saves the correction of one line of a recorded paper as a draft entry, with that paper's scan. */
 export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest): Promise<Reply> {
@@ -54,6 +55,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
       form: correctionForm(language, { ...shown, listed }, toLocalDate(deps.clock.now())),
       defaults: {
         name: line.name,
+        salutation: line.salutation,
         award: line.granted?.award ?? listed.award,
         number: submission.kind === "decision" ? String(getStandingNumber(submission).number) : answer.number,
         date: answer.date,
@@ -64,9 +66,12 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         const { name = line.name, award = line.granted?.award, number = answer.number, date = answer.date } = values;
         if (!award) throw new NotFound(`Line ${line.entry} of submission ${submission.id} has no award`);
         const { reason, wholePaper } = values;
+        // The name's field drops a form of address that is typed into it.
+        const typed = asksSalutation(shown) ? readPersonName(request.form.get("name") ?? "").salutation : undefined;
+        const salutation = typed ?? values.salutation ?? line.salutation;
         const refuse = (error: string) => ({ errors: shown.isPaperOnly ? { number: error } : { name: error } });
 
-        const wording = { name, award, number, date };
+        const wording = { name, salutation, award, number, date };
         if (open && isResubmission(open, wording, reason)) return routes.earlierAward(open.id);
         if (open) return { ...refuse(correctionMessages[language].alreadyOpen), status: 409 };
         if (changesNothing(recorded, wording)) return refuse(correctionMessages[language].unchanged);
@@ -114,14 +119,17 @@ function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording)
 }
 
 function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {
-  const hasSameGrant = open.nominee === wording.name && open.corrects?.award === wording.award;
+  const hasSameName = open.nominee === wording.name && open.corrects?.salutation === wording.salutation;
+  const hasSameGrant = hasSameName && open.corrects?.award === wording.award;
   return hasSameGrant && open.entered.reason === reason && isSamePaper(open, wording);
 }
 
 /** A line that was not granted, or was voided, is changed by any correction, because every correction grants. */
 function changesNothing({ line, old }: RecordedLine, wording: Wording): boolean {
   if (!old || isVoided(old)) return false;
-  return wording.name === line.name && wording.award === line.granted?.award && isSamePaper(line.answer, wording);
+
+  const hasSameName = wording.name === line.name && wording.salutation === line.salutation;
+  return hasSameName && wording.award === line.granted?.award && isSamePaper(line.answer, wording);
 }
 
 function describeDuplicate(duplicate: PastAward, language: Language): string {

@@ -70,11 +70,15 @@ export function startForm(
   });
 }
 
-export function salutationField(language: Language): FieldDefinition<Nominee["salutation"]> {
+export function salutationField(
+  language: Language,
+  texts: { readonly label?: string; readonly hint?: string } = {},
+): FieldDefinition<Nominee["salutation"]> {
   const messages = startMessages[language];
   return field.optional(
     field.choice({
       label: messages.salutation,
+      ...texts,
       as: "inline",
       options: [
         { value: "Ông", label: messages.mr },

@@ -46,8 +46,8 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
 
   // A decision's new number concerns all its lines, and has a notice of its own.
-  const isAsListed = ({ entry, name }: AnsweredLine) =>
-    submission.renumbered !== undefined && name === submission.entries[entry]?.name;
+  const isAsListed = ({ entry, name, salutation }: AnsweredLine) =>
+    submission.renumbered !== undefined && !salutation && name === submission.entries[entry]?.name;
 
   const current = mapAnsweredLines(answers);
   const leftNames = [...current.values()].filter(({ hasLeft }) => hasLeft).map(label);

@@ -1,6 +1,6 @@
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
-import type { DecisionNumber } from "#schemas/primitives.ts";
+import type { DecisionNumber, Salutation } from "#schemas/primitives.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
@@ -132,12 +132,25 @@ function formatCertificatesTitle(award: string, number: DecisionNumber | undefin
   return certificateMessages.title(award, `${number === undefined ? "…" : formatDocumentNumber(number)}/${code}`);
 }
 
-/** Keeps a typed `Ông` or `Bà`. One that was inferred from the mistyped name is inferred again. */
+type HolderNames = {
+  readonly listed: string;
+  readonly inDecision: string | undefined;
+  readonly corrected: string;
+  /** Set if a correction chose it. */
+  readonly salutation: Salutation | undefined;
+};
+
+/**
+ * Keeps a typed `Ông` or `Bà`, unless a correction chose one. One that was inferred from the mistyped name is inferred
+ * again.
+ */
 export function renameHolder(
   holder: CertificateHolder,
-  { listed, inDecision, corrected }: { listed: string; inDecision: string | undefined; corrected: string },
+  { listed, inDecision, corrected, salutation }: HolderNames,
 ): CertificateHolder {
   const person = { kind: "individual" } as const;
+  if (salutation) return { ...holder, name: addressHolder(corrected, { ...person, salutation }) };
+
   const wasInferred = holder.name !== inDecision && holder.name === addressHolder(listed, person);
   return {
     ...holder,

@@ -75,6 +75,7 @@ export async function printCertificates(
       listed,
       inDecision: rows?.[index]?.name,
       corrected: lines.get(index)?.name ?? listed,
+      salutation: lines.get(index)?.salutation,
     });
   });
   const content = numberCertificates({ ...sheets, holders, ...(isBorderless && { isBorderless }) }, standing);

@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { sortAsPrinted } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
 import { listBundleFolders } from "#functions/reports/bundle/bundle-contents.ts";
+import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
 import { renderPages } from "#test/functions/adapters/pdf/render-pages.ts";
@@ -66,6 +67,34 @@ describe("certificates without a border", () => {
 
     await deps.request("lan", id, { fields: { discard: "yes", consent: "yes" } });
     await expect(download(id, "borderless")).rejects.toMatchObject({ name: "NotFound" });
+  });
+});
+
+describe("a certificate's form of address", () => {
+  async function readNames(paperId: string) {
+    const { body } = await deps.request("lan", `${paperId}?file=certificates`);
+    return (deps.readDrawnContent(body as Uint8Array) as PrintedCertificates).holders.map(({ name }) => name);
+  }
+
+  it.each([
+    ["Lê Văn Anh", { salutation: "Bà" }],
+    ["Lê Minh Anh", { name: "Bà Lê Minh Anh" }],
+  ])("is corrected for %s by %j, once a second person confirms", async (name, changes) => {
+    const { paperId } = await world.filePaper("COMMENDATION", [name], "3/QĐ-LM");
+    const before = await readNames(paperId);
+    const id = await world.sendCorrection(paperId, 0, changes);
+    expect(await readNames(paperId)).toEqual(before);
+
+    await world.answer("desk", id, "confirm");
+    expect(await readNames(paperId)).toEqual([`Bà ${name}`]);
+  });
+
+  it("stays corrected when another line gives the decision a new number", async () => {
+    const { paperId } = await world.filePaper("COMMENDATION", ["Lê Văn Anh", "Lê Văn Ba"], "3/QĐ-LM");
+    await world.correct(paperId, 0, { salutation: "Bà" });
+    await world.correct(paperId, 1, { number: "4" });
+    expect((await world.findLine(paperId, 0)).answer.number).toBe("04/QĐ-LM");
+    expect(await readNames(paperId)).toEqual(["Bà Lê Văn Anh", "Ông Lê Văn Ba"]);
   });
 });
 
