@@ -169,6 +169,18 @@ describe("a correction", () => {
     expect(await readScores()).toEqual([96.5, undefined]);
   });
 
+  it("can still be confirmed after its season has closed and its unit has ended", async () => {
+    await start();
+    await correct();
+    const unit = { ...(await deps.registry.findOrganisation("mau-1")), until: "2022-10-31" };
+    await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
+    deps.setNow("2023-03-06T03:00:00.000Z");
+    await sweepDeadlines(deps);
+    expect(await listTaskKinds("hai")).toContain("score");
+    await confirm("hai");
+    expect(await readScores()).toEqual([96.5, undefined]);
+  });
+
   it("is not replaced by a different one while it waits", async () => {
     await start();
     await correct();
@@ -318,6 +330,15 @@ describe("a waiting correction", () => {
     expect((await draftMeeting()).page.status).toBe(409);
     expect((await answerRecord(meetingId, "send")).text).toContain("đang được sửa");
     expect((await deps.sessions.findMeeting(meetingId))?.state).toBe("draft");
+  });
+
+  it("lets a meeting's earlier draft be sent once it is confirmed, because a record holds no score", async () => {
+    await start();
+    const { meetingId } = await draftMeeting();
+    await correct();
+    await confirm("hai");
+    await answerRecord(meetingId, "send");
+    expect((await deps.sessions.findMeeting(meetingId))?.state).toBe("waiting");
   });
 
   it("stops a vote that it overtakes, also one that keeps its dossier back", async () => {
