@@ -301,13 +301,26 @@ describe("a row", () => {
     ["two posts in one decision", ["", "Kế toán", "4/QĐ"], ["", "Thủ kho", "4/QĐ"], 2],
     ["a new post in another decision", ["1980", "Kế toán", "4/QĐ"], ["", "Giám đốc", "5/QĐ"], 0],
   ])("of a name with %s is one of so many namesakes", async (_, first, second, count) => {
-    const { leftOut } = await check(
+    const { awards, leftOut } = await check(
       csv([
         ["Họ và tên", "Đơn vị", "Hình thức", "Năm", "Ngày ký", "Năm sinh", "Chức vụ", "Số QĐ"],
         ...[first, second].map((cells) => ["Lê Văn An", "HTX Suối Mơ", "GK", 2023, "9/1/2024", ...cells]),
       ]),
     );
     expect(leftOut.map(([, cause]) => cause)).toEqual(Array.from({ length: count }, () => causes.namesakes));
+    expect(awards).toHaveLength(2 - count);
+  });
+
+  it("is not given to the unit in its post if its own unit is unknown", async () => {
+    const cells = Object.values({ ...right, unit: "HTX Bến Cũ" });
+    const { leftOut } = await check(csv([[...header, "Chức vụ"], [...cells, "Ủy viên Liên minh HTX tỉnh"]]));
+    expect(leftOut).toEqual([[2, causes["unknown-unit"]]]);
+  });
+
+  it("has its own question under each heading if its number names no issuer", async () => {
+    const cells = Object.values(right);
+    const { questions } = await check(csv([header, ["I. Cấp tỉnh"], cells, ["II. Cấp huyện"], cells]));
+    expect(questions).toEqual(["GK (QĐ, Cấp tỉnh) ×1", "GK (QĐ, Cấp huyện) ×1"]);
   });
 
   it("is left out if another row shows that its date may begin with the month", async () => {
