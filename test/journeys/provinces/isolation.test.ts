@@ -120,6 +120,7 @@ it("reaches the records as the province's own reviewer", async () => {
       "GET /meetings/{id}",
       "GET /sessions/{id}",
       "GET /earlier-awards/{id}",
+      "GET /province/old-awards/{id}",
       "GET /province/report.docx",
       "GET /province/seasons/{season}",
       "GET /submissions/{id}",

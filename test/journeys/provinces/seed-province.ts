@@ -5,6 +5,7 @@ import { draftDecision } from "#infra/scenarios/demo/steps/sign.ts";
 import { drawSubmission, packBundle, recordAnswer, sendAsScan } from "#infra/scenarios/demo/steps/submission.ts";
 import { openSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { createSubmittedNomination } from "../support/create-nomination.ts";
+import { loadOldRegister } from "../support/load-old-register.ts";
 import type { SeasonHost } from "../support/season-host.ts";
 import { giaLai, nominate, submitAs } from "./province-steps.ts";
 import { seedBlocs } from "./seed-blocs.ts";
@@ -41,6 +42,7 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
   });
   const { blocIds, candidate, sessionId, meetingId } = await seedBlocs(host, secret);
   const list = await uploadPeopleList(host);
+  const oldRegister = (await loadOldRegister(host.url, `Siu ${secret} Xưa`)).split("/").at(-1)!;
   await host.settled();
 
   const items = await host.items("work");
@@ -54,7 +56,7 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
     }),
   );
   const parts = Object.values(partsOf);
-  const granted = String(items.find(({ SK }) => SK.startsWith("AWARD-ENTRY#"))!["id"]);
+  const entries = items.filter(({ SK }) => SK.startsWith("AWARD-ENTRY#")).map((item) => String(item["id"]));
   const placed = { season: seasonId, alliance: allianceId, year: "2022" };
   return {
     byParameter: {
@@ -76,7 +78,8 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
       "meetings/{id}": [meetingId],
       "sessions/{id}": [sessionId],
       "submissions/{id}": [submission],
-      "earlier-awards/{id}": [granted],
+      "earlier-awards/{id}": entries,
+      "old-awards/{id}": [oldRegister],
     },
     partsOf,
     fields: [
@@ -94,7 +97,7 @@ export async function seedProvince(host: SeasonHost): Promise<ProvinceRecords> {
       { ...placed, kind: "proposal", listed: appraised, number: "9", signer: "A Lê" },
       { commend: seasonId, lines: "HTX Nam Yang", number: "9", signer: "A Lê" },
     ],
-    ids: [...nominations, list, submission, granted, seasonId, sessionId, meetingId, ...blocIds],
+    ids: [...nominations, list, submission, ...entries, oldRegister, seasonId, sessionId, meetingId, ...blocIds],
   };
 }
 

@@ -12,6 +12,7 @@ import { officerOf } from "#test/browser/support/cooperatives.ts";
 import { browserProvince, seedBrowserProvince } from "#test/browser/support/seed-browser-province.ts";
 import { draftNomineeList } from "#test/browser/support/send-list.ts";
 import type { Visit } from "#test/rehearsal/explore.ts";
+import { loadOldRegister } from "./load-old-register.ts";
 import { operatorClientConfig, type SeasonHost } from "./season-host.ts";
 
 /** Adds records that the browser tests' season lacks, and returns the visits that show them. */
@@ -20,7 +21,7 @@ export async function seedOtherPages(host: SeasonHost): Promise<Visit[]> {
     ...(await seedProvince(host)),
     await seedPeopleList(host.url),
     await seedRegistrySheet(host.url),
-    await seedOldRegister(host.url),
+    { path: await loadOldRegister(host.url, "Lê Văn An"), as: demoUsers.reviewerIn["Gia Lai"] },
   ];
   await host.settled();
   return visits.map(({ path, as }) => ({ path: path.replace(host.url, ""), as }));
@@ -63,20 +64,6 @@ async function seedRegistrySheet(url: string): Promise<Visit> {
   const bytes = Buffer.from("Mã;Loại;Tên đơn vị;Tỉnh, thành phố\n;Hợp tác xã;HTX Măng Đen;Gia Lai");
   const page = await desk.upload(form, { fileName: "don-vi.csv", mediaType: "text/csv", bytes });
   return { path: page.url, as: demoUsers.desk };
-}
-
-async function seedOldRegister(url: string): Promise<Visit> {
-  const as = demoUsers.reviewerIn["Gia Lai"];
-  const reviewer = await signedInBrowser(url, as);
-  const form = (await reviewer.open("/province/old-awards")).forms.find(({ multipart }) => multipart);
-  if (!form) throw new Error("/province/old-awards takes no file");
-  const bytes = Buffer.from(
-    "Họ và tên;Hình thức;Năm;Số QĐ\nHTX vận tải Diên Hồng;Cờ thi đua của Chính phủ;2015;12/QĐ-TTg ngày 18/01/2016",
-  );
-  const preview = await reviewer.upload(form, { fileName: "so.csv", mediaType: "text/csv", bytes });
-  const seen = /name="seen" value="(\w+)"/u.exec(preview.html)?.[1];
-  if (seen === undefined) throw new Error(`The old register has nothing to save: ${preview.text}`);
-  return { path: (await reviewer.send(preview, ({ multipart }) => multipart, { seen })).url, as };
 }
 
 /** Stores this many bounced emails in all, each to another person. */

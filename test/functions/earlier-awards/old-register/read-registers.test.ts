@@ -313,7 +313,12 @@ describe("a row", () => {
 
   it("is not given to the unit in its post if its own unit is unknown", async () => {
     const cells = Object.values({ ...right, unit: "HTX Bến Cũ" });
-    const { leftOut } = await check(csv([[...header, "Chức vụ"], [...cells, "Ủy viên Liên minh HTX tỉnh"]]));
+    const { leftOut } = await check(
+      csv([
+        [...header, "Chức vụ"],
+        [...cells, "Ủy viên Liên minh HTX tỉnh"],
+      ]),
+    );
     expect(leftOut).toEqual([[2, causes["unknown-unit"]]]);
   });
 
