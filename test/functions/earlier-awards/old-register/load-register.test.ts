@@ -304,6 +304,11 @@ describe("loading twice", () => {
     expect((await upload(aFile())).text).toContain("Không có khen thưởng mới");
   });
 
+  it("links a row that is on record to its entry", async () => {
+    const { entryIds } = await load();
+    expect((await upload(aFile())).links.map(({ href }) => href)).toContain(`/earlier-awards/${entryIds[0]}`);
+  });
+
   it("adds no award that a registry file lists already", async () => {
     const known = {
       organisationId: unitId,
