@@ -2,6 +2,7 @@ import { hasAbandonedClaim } from "#functions/decisions/draft/drafting-work.rule
 import { loadUnitContexts } from "#functions/nominations/concerns/load-unit-contexts.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { mayBeOutdated } from "#functions/nominations/concerns/stored-concerns.rules.ts";
+import { markScorePause } from "#functions/nominations/scores/correction/bloc-pause.ts";
 import {
   reconcileNomination,
   type ReconcileOutcome,
@@ -127,8 +128,9 @@ async function markVoteObstacles(
   const unmarked = await attempt("Load waiting work", () => loadDossiers(deps, nominations, known));
 
   const dossiers = await mapInBatches(unmarked ?? [], async (dossier) => {
-    const { nomination } = dossier;
-    const marked = await attempt("Mark vote obstacle", () => markObstacle(dossier), nomination.id);
+    const { nomination, vote } = dossier;
+    const mark = async () => markScorePause(deps, await markObstacle(dossier), vote);
+    const marked = await attempt("Mark vote obstacle", mark, nomination.id);
     return { ...dossier, nomination: marked ?? nomination };
   });
   return states.map((state, index) => {

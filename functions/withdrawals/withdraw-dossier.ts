@@ -5,6 +5,7 @@ import { buildAuthorNotices } from "#functions/nominations/dossier/recipients.ts
 import { recordAnswerAndResume, resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
 import { findEstablishedDay, isChosen } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { markBlocPause } from "#functions/nominations/scores/correction/bloc-pause.ts";
 import { IllegalMove, NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
@@ -63,6 +64,7 @@ export async function withdrawDossier(
 
   await deps.links.revoke(nominationId, "withdrawn");
   if (stage.kind === "vote") await tryRemoveFromVote(deps, nomination);
+  if (nomination.proposedScore) await tryEndBlocPause(deps, nomination);
   if (nomination.decisionId !== undefined) await tryCancelEmptyDecision(deps, nomination.decisionId);
   return {
     outcome: answered.outcome === "recorded" ? "withdrawn" : "already",
@@ -90,6 +92,13 @@ async function tryRemoveFromVote(deps: WithdrawDeps, nomination: Nomination): Pr
       operation: "Remove nominee from vote",
       recordId: nomination.id,
     });
+  });
+}
+
+/** If this fails, the sweep retries it. */
+async function tryEndBlocPause(deps: WithdrawDeps, nomination: Nomination): Promise<void> {
+  await markBlocPause(deps, nomination).catch((error: unknown) => {
+    reportFailure(error, { metric: "FollowUpFailures", operation: "End bloc's pause", recordId: nomination.id });
   });
 }
 

@@ -36,7 +36,7 @@ export function toOpenCount(nomination: ListedNomination): OpenCount | undefined
     placeId: state === "returned" ? allianceId : seat.organisationId,
     clusterId: stage === "cluster-vote" ? nomination.clusterId : undefined,
     since: toLocalDate(nomination.since),
-    due: due === undefined || block ? undefined : toLocalDate(due),
+    due: due === undefined || block || wait?.isPausedForScore ? undefined : toLocalDate(due),
     mark: toMark(block, nomination),
     blockedId: awaitsUnblocking(nomination) ? nomination.id : undefined,
     decisionId: nomination.decisionId,

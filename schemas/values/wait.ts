@@ -55,6 +55,8 @@ export const WaitHistory = z.object({
   voteObstacle: VoteObstacle.extract(["voters", "recusals", "places", "conference"]).optional(),
   /** Set beside `recusals` if the rule counts recused members, and the others cannot reach its share. */
   isShareOutOfReach: z.literal(true).optional(),
+  /** Set while a score's correction keeps its bloc from voting, for the counters and to give time afterwards. */
+  isPausedForScore: z.literal(true).optional(),
   /** When the sweep found no place left for a returned dossier. Unlike `voteObstacle`, it lets nobody refuse it. */
   noPlaceSince: Instant.optional(),
   /** The meeting's record that was sent back with it. A ballot on it, or a resend without it, removes this. */

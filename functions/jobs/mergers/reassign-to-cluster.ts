@@ -1,5 +1,6 @@
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { loadScoreLock } from "#functions/nominations/scores/correction/load-correction.ts";
 import type { NominationWorkflowState } from "#functions/nominations/stages/reconcile-nomination.ts";
 import { isCoveredBySession } from "#functions/nominations/stages/waiting.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -17,7 +18,7 @@ import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 
-type ReassignDeps = Pick<Deps, "clock" | "nominations" | "registry">;
+type ReassignDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions">;
 
 /** The seat that opens a nomination's cluster vote, and its cluster if it has one. */
 type Placement = ReturnType<typeof clusterSeat>;
@@ -84,9 +85,14 @@ async function saveReassignment(
     organisation: next.holder.organisationId,
   };
 
+  const after = { ...extended, ...next, wait, updatedAt: at };
+  // A waiting correction pauses the new bloc too.
+  const beforeVote = after.proposedScore && (await loadScoreLock(deps, after)).beforeVote;
+
   await saveEdit(deps, {
     before: nomination,
-    after: { ...extended, ...next, wait, updatedAt: at },
+    after,
+    beforeVote,
     stage: { ...stage, holder: next.holder },
     events: [{ kind: "reassigned", at, actor: { kind: "system" }, facts }],
   });

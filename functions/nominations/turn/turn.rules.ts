@@ -90,17 +90,18 @@ export type TurnRecords = {
   readonly sessions: readonly SessionSummary[];
   readonly decisions: readonly Decision[];
   readonly counts?: readonly OpenCount[];
-  /** The nominations whose score is being corrected. */
+  /** The nominations whose score is being corrected. Without them, the stored mark tells of a pause. */
   readonly corrected?: readonly ListedNomination[];
 };
 
 /** Picks a nomination's facts from the records of a whole list. */
 export function selectTurnFacts(
   nomination: ListedNomination,
-  { sessions, decisions, counts = [], corrected = [] }: TurnRecords,
+  { sessions, decisions, counts = [], corrected }: TurnRecords,
 ): TurnFacts {
   const session = findCoveringSession(nomination, sessions);
-  const vote = { session, awaitsScore: isBlocAwaitingScore(nomination, corrected) };
+  const isPaused = corrected ? isBlocAwaitingScore(nomination, corrected) : nomination.wait?.isPausedForScore;
+  const vote = { session, awaitsScore: isPaused };
   const decision = decisions.find(({ id }) => id === nomination.decisionId);
   return { nomination, vote, decision, isDecisionBlocked: decision && isDecisionBlocked(decision, counts) };
 }

@@ -7,7 +7,6 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
-import { giveBlocTimeToVote } from "#functions/votes/session/open/time-to-vote.ts";
 import { isBarredAtDesk } from "#functions/who-may-act/own-case.ts";
 import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -15,6 +14,7 @@ import { Account, type PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadReadableNomination } from "../../dossier/find-nomination.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
+import { markBlocPause } from "./bloc-pause.ts";
 import { CorrectScorePage, type CorrectScoreProps, confirmScoreForm, correctScoreForm } from "./correct-score.page.tsx";
 import { loadScoreLock, loadSecondScorers, type LockState } from "./load-correction.ts";
 import { scoreCorrectionMessages } from "./score-correction.messages.ts";
@@ -140,7 +140,7 @@ async function saveStep(
   const at = deps.clock.now();
   const events = [{ ...event, at, actor: actorFromSeat(seat) }];
   await saveEdit(deps, { before, after: { ...after, updatedAt: at }, events, beforeVote });
-  if (before.proposedScore) await giveBlocTimeToVote(deps, before);
+  await markBlocPause(deps, before);
   return seeOther(routes.nomination(before.id));
 }
 

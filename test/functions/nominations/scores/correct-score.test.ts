@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { verifyNominations } from "#functions/audit/verify/verify-nominations.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
@@ -16,6 +17,7 @@ import { recordMeeting } from "#functions/votes/bloc-meeting/record-meeting.hand
 import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { withdrawDossier } from "#functions/withdrawals/withdraw-dossier.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import { loadWaits } from "#functions/work/stalls/load-waits.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -266,6 +268,13 @@ describe("a correction", () => {
 });
 
 describe("a waiting correction", () => {
+  async function waitPastDeadline() {
+    await start();
+    await correct();
+    deps.setNow("2023-03-06T03:00:00.000Z");
+  }
+  const readDueDay = async (unit: number) => (await deps.findNomination(unit)).due?.slice(0, 10);
+
   it.each([[[1, 2]], [[2]]])("keeps a vote on the units %j from opening, until it is withdrawn", async (units) => {
     await start();
     await correct();
@@ -293,12 +302,56 @@ describe("a waiting correction", () => {
   });
 
   it("leaves its bloc five working days to vote, however long it waited", async () => {
-    await start();
-    await correct();
-    deps.setNow("2023-03-06T03:00:00.000Z");
+    await waitPastDeadline();
     await confirm("hai");
-    const nominations = await Promise.all([1, 2].map(deps.findNomination));
-    expect(nominations.map(({ due }) => due?.slice(0, 10))).toEqual(["2023-03-13", "2023-03-13"]);
+    expect([await readDueDay(1), await readDueDay(2)]).toEqual(["2023-03-13", "2023-03-13"]);
+  });
+
+  it("leaves those days also if it ends with its dossier", async () => {
+    await waitPastDeadline();
+    await withdrawDossier(deps, id, deps.viewer("can-bo-1").seats[0]!);
+    expect(await readDueDay(2)).toBe("2023-03-13");
+  });
+
+  it("gets those days once from the sweep, if the confirmation's request dies", async () => {
+    await waitPastDeadline();
+    const listByStage = () => Promise.reject(new Error("Cut off"));
+    const dying = { ...deps, nominations: { ...deps.nominations, listByStage } };
+    await expect(confirm("hai", "96,5", dying)).rejects.toThrow("Cut off");
+
+    await sweepDeadlines(deps);
+    deps.setNow("2023-03-07T03:00:00.000Z");
+    await sweepDeadlines(deps);
+    expect([await readDueDay(1), await readDueDay(2)]).toEqual(["2023-03-13", "2023-03-13"]);
+    expect((await deps.findNomination(2)).holder?.role).toBe("officer");
+  });
+
+  it("leaves the board no deadline of its bloc to count as missed, until it ends", async () => {
+    await waitPastDeadline();
+    const loadCounts = async () => loadHeldCounts(deps, await deps.nominations.countOpen(), {}, "all");
+    expect(await loadCounts()).toMatchObject([{ count: 2, isLate: false }]);
+
+    const request = deps.request("admin", "/desk");
+    const pageContext = { ...request.pageContext, ownAlliance: { id: "lm-kon-tum", name: "Kon Tum" } };
+    const board = parsePage(await showDesk(deps, { ...request, pageContext }));
+    expect(board.text).toContain("Đúng hạn 1");
+    expect(board.text).not.toContain("Chờ mở phiên bỏ phiếu");
+
+    await confirm("hai");
+    expect(await loadCounts()).toMatchObject([{ count: 2, due: "2023-03-13" }]);
+  });
+
+  it("pauses the bloc to which its dossier moves, and frees the former one", async () => {
+    await waitPastDeadline();
+    const clusters = [aBloc(1, range(2, 6)), aBloc(2, [7, 1, 8, 9])];
+    await deps.registry.saveEdit({ clusters }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
+    await deps.nominate(8);
+    await sweepDeadlines(deps);
+    expect(await listTaskKinds("can-bo-7")).not.toContain("blocSession");
+    expect(await listTaskKinds("can-bo-2")).toContain("blocSession");
+
+    await confirm("hai");
+    expect(await listTaskKinds("can-bo-7")).toContain("blocSession");
   });
 
   it("pauses its bloc also after another dossier's correction has ended", async () => {
