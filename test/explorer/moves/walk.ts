@@ -2,6 +2,7 @@ import { subChooser } from "../chooser.ts";
 import { type Fields, fillForm, isRefused } from "../forms/fill.ts";
 import { type Form, type Link, listWrongFields, type Page, readForms, readLinks, summarise } from "../forms/page.ts";
 import { checkOfferedForm, checkOfferedLinks, checkRepeat } from "../invariants/offers.ts";
+import { noteLateUploads } from "../invariants/uploads.ts";
 import { pressAndCutOff } from "../invariants/whole-acts.ts";
 import { listWaiting } from "../plan/waiting.ts";
 import type { Browser } from "../world/browser.ts";
@@ -41,6 +42,7 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
   let { goal } = intent;
   let hasSent = false;
   for (let count = 0; count < maxPages && page.status < 400; count += 1) {
+    noteLateUploads(world, page);
     const links = readLinks(page).filter(({ route }) => !isLeftOut(route));
     for (const { route, path } of links) world.coverage.noteSighting(route, { who: browser.person?.id, path });
     if (count === 0 || page.wasRedirected) await checkOfferedLinks(world, browser, page);
