@@ -14,7 +14,7 @@ import { applyAllianceMergers } from "./mergers/apply-mergers.ts";
 import { finishAbandonedDrafts, reconcileDecisions, reconcileSessions } from "./reconcile-workflows.ts";
 import { recordAwaitedApprovals } from "./record-awaited-approvals.ts";
 import { askHolders } from "./reminders/ask-holders.ts";
-import { type Findings, saveEscalations } from "./reminders/follow-up.ts";
+import { createFindings, type Findings, saveEscalations } from "./reminders/follow-up.ts";
 import { workSources } from "./reminders/sources.ts";
 import { tellAdministrators } from "./reminders/tell-administrators.ts";
 import { warnOfExpiringKeys } from "./reminders/warn-of-expiring-keys.ts";
@@ -33,7 +33,7 @@ export async function sweepDeadlines(deps: SweepDeps): Promise<SweepDeadlinesOut
   const { applyMergers, mails } = await finishDeferredWork(deps, runStep);
 
   const unfinished = await deps.sessions.listUnfinished();
-  const findings: Findings = { news: new Map(), escalations: new Map() };
+  const findings = createFindings();
   const reminderCount = await followUpWork(deps, findings, runStep);
 
   const scan: Scan = { outcomes: [], stalls: [], abandonedClaims: [], findings };

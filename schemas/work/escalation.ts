@@ -9,6 +9,8 @@ import { RoleName } from "../registry/registry.ts";
 export const Escalation = z.object({
   type: z.enum(["dossier", "decision", "replacement", "join", "earlierAward", "objection"]),
   id: Slug,
+  /** The kind of the work, since a record can have several. Absent if an earlier release stored it. */
+  kind: z.string().optional(),
   /** An earlier award's unit, so that both are read in one batch. */
   unitId: Slug.optional(),
   /** The desk or the administrators, if they are asked. Absent while the work is only late. */

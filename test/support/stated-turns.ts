@@ -17,15 +17,16 @@ export const readApiTurn = ({ holder, due, paused }: NominationsResponse["items"
   due: paused ? undefined : due && formatShortDate(toLocalDate(due)),
 });
 
+export const readTraceValue = (page: HTMLElement, label: string): HTMLElement | null | undefined =>
+  page.querySelectorAll(".trace dt").find(({ text }) => text.trim() === label)?.nextElementSibling;
+
 export function readTraceTurn(page: HTMLElement): StatedTurn {
-  const findValue = (label: string) =>
-    page.querySelectorAll(".trace dt").find(({ text }) => text.trim() === label)?.nextElementSibling;
-  const holder = findValue("Đang ở");
+  const holder = readTraceValue(page, "Đang ở");
   const contacts = holder?.querySelectorAll(".contact") ?? [];
   return {
     organisation: holder?.firstChild?.text ?? "",
     people: contacts.map((contact) => contact.querySelector("span")!.text).toSorted(),
-    due: findDay(findValue("Hạn")?.text),
+    due: findDay(readTraceValue(page, "Hạn")?.text),
   };
 }
 

@@ -31,7 +31,13 @@ export type Findings = {
   /** The parties for whom a digest may be due, with the times of their news. */
   readonly news: Map<string, { readonly party: Party; readonly times: Instant[] }>;
   readonly escalations: Map<string, Escalation>;
+  /** The records whose work has all been followed up, by `recordKey`. */
+  readonly followedKeys: Set<string>;
 };
+
+export const createFindings = (): Findings => ({ news: new Map(), escalations: new Map(), followedKeys: new Set() });
+
+const recordKey = ({ type, id }: { readonly type: WorkRecordType; readonly id: string }): string => `${type} ${id}`;
 
 /** A record, with the id by which it is loaded again. */
 export type FollowedRecord<Type extends WorkRecordType> = {
@@ -74,6 +80,7 @@ export async function followUp<Type extends WorkRecordType>(
     noteWork(findings, pointer, { ...work, escalatedTo }, now);
     if (maySend) sentCount += await sendOwnMails(deps, followed, work, now);
   }
+  findings.followedKeys.add(recordKey(pointer));
   return sentCount;
 }
 
@@ -133,7 +140,7 @@ function noteEscalation({ escalations }: Findings, pointer: RecordPointer, work:
   const isProvincialWork = work.nomination !== undefined && isProvincial(work.nomination);
   const isListed = isLateWithoutStall(work, now) && !isProvincialWork;
   const to = findEscalationRole(work);
-  if (isListed || to) escalations.set(key, { type, ...ids, isListed, seenAt: now, ...(to && { to }) });
+  if (isListed || to) escalations.set(key, { type, ...ids, kind: work.kind, isListed, seenAt: now, ...(to && { to }) });
 }
 
 /** Returns the role that is asked to do the work, if its holders can find the work only through an escalation. */
@@ -148,17 +155,18 @@ function findEscalationRole(work: ListedWork): RoleName | undefined {
 /** A scan of all nominations can span several sweeps, so a record that this one missed stays a while. */
 const keepUnseenSeconds = 6 * 3_600;
 
-/** Stores the first escalations of each type and audience, those that this sweep found first. */
+/** Stores the first escalations of each kind and audience, those that this sweep found first. */
 export async function saveEscalations(
   { clock, stalls }: Pick<Deps, "clock" | "stalls">,
-  { escalations }: Findings,
+  { escalations, followedKeys }: Findings,
 ): Promise<void> {
   const found = [...escalations.values()];
   const stored = await stalls.listEscalations();
+  const seenKeys = followedKeys.union(new Set(found.map(recordKey)));
   const unseen = stored.filter(
-    ({ id, seenAt }) => addSeconds(seenAt, keepUnseenSeconds) > clock.now() && !found.some((one) => one.id === id),
+    (one) => addSeconds(one.seenAt, keepUnseenSeconds) > clock.now() && !seenKeys.has(recordKey(one)),
   );
-  const lists = Map.groupBy([...found, ...unseen], (one) => `${one.type} ${one.to} ${one.isListed}`);
+  const lists = Map.groupBy([...found, ...unseen], (one) => `${one.type} ${one.kind} ${one.to} ${one.isListed}`);
   const kept = [...lists.values()].flatMap((list) => list.slice(0, maxEscalationsPerType + 1));
   if (kept.length + stored.length > 0) await stalls.saveEscalations(kept);
 }

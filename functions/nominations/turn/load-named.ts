@@ -4,7 +4,7 @@ import { isBarredAtDesk } from "#functions/who-may-act/own-case.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole, Seat } from "#schemas/registry/registry.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
-import { seatKey } from "#schemas/work/obligation.ts";
+import { type Deadline, seatKey } from "#schemas/work/obligation.ts";
 import type { Interruption } from "./interruption.rules.ts";
 import type { NamedTurn, Turn } from "./turn.rules.ts";
 
@@ -30,7 +30,16 @@ export async function loadNamedInterruption(
   if (!named) return undefined;
 
   const { seat, organisation, asked, holders } = named;
-  return { turn: { ...turn, seat }, organisation, people: namePeople(asked, holders) };
+  const successor = line.slice(line.indexOf(named) + 1).find((later) => later.asked.length > 0);
+  const deadline = turn.deadline && withSuccessor(turn.deadline, successor?.seat);
+  return { turn: { ...turn, seat, deadline }, organisation, people: namePeople(asked, holders) };
+}
+
+/** Work passes from a silent seat to the next in which somebody may act. The administrators are the last. */
+function withSuccessor(deadline: Deadline, successor: Seat | undefined): Deadline {
+  const { passesOn, passedOn } = deadline;
+  const to = successor?.role === "desk" ? "desk" : "administrator";
+  return { ...deadline, passesOn: passesOn && { ...passesOn, to }, passedOn: passedOn && { ...passedOn, to } };
 }
 
 async function loadSeat(

@@ -187,7 +187,7 @@ function formatStage(nomination: Nomination, language: Language): string | undef
 }
 
 function mayPassOn({ interruption, seat, session, work, awaitsStandIn }: Trace): boolean {
-  if (interruption) return seat?.role === "desk";
+  if (interruption) return seat?.role === "desk" || seat?.role === "reviewer";
   return !session && !awaitsStandIn && work?.kind !== "clusterConference";
 }
 

@@ -8,7 +8,7 @@ import { maxRows } from "./query-lists.ts";
 import { findAppointmentWork } from "./unassignable-work.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
-/** How many escalations of one type a page loads. The sweep stores one more, to show the cut. */
+/** How many escalations of one type a page loads. The sweep stores one more of each kind, to show the cut. */
 export const maxEscalationsPerType = 8;
 
 /** Loads the records that the sweep's escalations point to, and lists their work as it is now. */
@@ -18,18 +18,35 @@ export async function loadEscalatedWork(
   known: KnownRecords,
 ): Promise<ListedWork[]> {
   const lists = [...Map.groupBy(escalations, ({ type }) => type).values()];
-  const pending = lists.flatMap((list) =>
-    list.slice(0, maxEscalationsPerType).map(async (escalation) => {
-      const loaded = await loadWork(deps, escalation, known);
-      const work =
-        escalation.unassignableAt === undefined
-          ? loaded
-          : await Promise.all(loaded.map(async (one) => (await findAppointmentWork(deps, one)) ?? one));
-      const hasMore = list.length > maxEscalationsPerType;
-      return work.map((one) => ({ ...one, hasMore, escalatedTo: escalation.to }));
-    }),
-  );
+  const pending = lists.flatMap((list) => {
+    const ordered = alternateKinds(list);
+    const cutKinds = new Set(ordered.slice(maxEscalationsPerType).map(({ kind }) => kind));
+    return ordered
+      .slice(0, maxEscalationsPerType)
+      .map(async (escalation) =>
+        markEscalated(await loadAssignedWork(deps, escalation, known), escalation, cutKinds.has(escalation.kind)),
+      );
+  });
   return (await Promise.all(pending)).flat();
+}
+
+/** Puts each kind's first before any kind's second, so that much work of one kind cannot hide another. */
+function alternateKinds(escalations: readonly Escalation[]): Escalation[] {
+  const lists = [...Map.groupBy(escalations, ({ kind }) => kind).values()];
+  const ranked = lists.flatMap((list) => list.map((escalation, rank) => ({ escalation, rank })));
+  return ranked.toSorted((a, b) => a.rank - b.rank).map(({ escalation }) => escalation);
+}
+
+/** An escalation says nothing about its record's other work. */
+function markEscalated(work: readonly Work[], { kind, to }: Escalation, hasMore: boolean): ListedWork[] {
+  return work.map((one) => (kind === undefined || one.kind === kind ? { ...one, hasMore, escalatedTo: to } : one));
+}
+
+/** Work that nobody may do gives way to the appointment of somebody who may. */
+async function loadAssignedWork(deps: WorkDeps, escalation: Escalation, known: KnownRecords): Promise<Work[]> {
+  const work = await loadWork(deps, escalation, known);
+  if (escalation.unassignableAt === undefined) return work;
+  return Promise.all(work.map(async (one) => (await findAppointmentWork(deps, one)) ?? one));
 }
 
 async function loadWork(

@@ -1,10 +1,12 @@
 import { taskMessages } from "#functions/home/home.messages.ts";
 import { turnMessages } from "#functions/nominations/turn/turn.messages.ts";
+import { traceMessages } from "#functions/tracking/trace/trace.messages.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { blocksDecision, findBlock, isDuplicate } from "#schemas/rules/blocks.rules.ts";
+import { readTraceValue } from "#test/support/stated-turns.ts";
 import { type Page, textOf } from "../forms/page.ts";
 import { openHome, type Task } from "../moves/home.ts";
 import type { Browser } from "../world/browser.ts";
@@ -116,7 +118,8 @@ async function findUnnamedHolders(
   const linked = world.records
     .all("link")
     .filter(({ subjectId, purpose }) => subjectId === linkedId && purpose !== "ballot");
-  const desk = currentRoles(world).filter(({ role }) => role === "desk");
+  // A desk that has taken over is named as an office.
+  const desk = trace.hasDeskTakenOver ? [] : currentRoles(world).filter(({ role }) => role === "desk");
   const ids = new Set([...linked, ...desk].map(({ personId }) => personId));
 
   const faults: Fault[] = [];
@@ -173,12 +176,13 @@ function listStageKinds({ state, route, current }: Nomination, { heading }: Trac
 }
 
 function readTrace(world: World, { main }: Page) {
-  const due = main.querySelectorAll(".trace dt").find((term) => textOf(term) === "Hạn")?.nextElementSibling;
+  const { due, passedOn, fallbacks } = traceMessages.vi;
   const addresses = main.querySelectorAll(".trace .contact a[href^='mailto:']").map((link) => textOf(link));
   return {
     heading: textOf(main.querySelector("#trace")),
     people: addresses.flatMap((address) => findByAddress(world, address) ?? []),
-    isLate: /quá hạn/iu.test(due?.text ?? ""),
+    isLate: /quá hạn/iu.test(readTraceValue(main, due)?.text ?? ""),
+    hasDeskTakenOver: readTraceValue(main, passedOn)?.text.includes(fallbacks.desk) === true,
   };
 }
 

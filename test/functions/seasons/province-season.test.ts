@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { transferAlliances } from "#functions/jobs/mergers/transfer-merged.ts";
+import { createFindings } from "#functions/jobs/reminders/follow-up.ts";
 import { workSources } from "#functions/jobs/reminders/sources.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { openProvinceSeason } from "#functions/seasons/open-province-season.handler.ts";
@@ -150,7 +151,7 @@ it("the sweep finds a province's closing season without a query for each allianc
       nominations: { ...deps.nominations, listByStage },
     },
     {
-      findings: { news: new Map(), escalations: new Map() },
+      findings: createFindings(),
       attemptEach: () => Promise.resolve([]),
       isOutOfTime: () => false,
     },
