@@ -1,3 +1,4 @@
+import { hasLinkAtAddress } from "#functions/auth/moved-links.rules.ts";
 import { buildPledgeInvitation } from "#functions/campaigns/pledge-invitations.ts";
 import { buildSignatureRequestMails } from "#functions/decisions/sign/ask-signer.ts";
 import { findEntrySeat } from "#functions/earlier-awards/earlier-award.rules.ts";
@@ -6,6 +7,7 @@ import type { WorkKind } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { dueOf } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { hasAwaitedStandIn } from "#functions/work/has-awaited-stand-in.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
 import { remindHead, remindOfDraft, reportAbandonedDraft, reportMissedSeason } from "./draft-mails.ts";
@@ -42,11 +44,28 @@ export const ownMails: {
 async function remindSigner(
   deps: ReminderDeps,
   { decision }: WorkRecords["decision"],
-  { number, isPassedOn, successors }: ReminderRound,
+  round: ReminderRound,
 ): Promise<Mail[]> {
-  if (!isPassedOn) return buildSignatureRequestMails(deps, decision, true, `r${number}`);
+  if (!round.isPassedOn) return buildSignatureReminders(deps, decision, round);
   if (await hasAwaitedStandIn(deps, decision)) return [];
-  return successors.map(({ person }) => appointSignerMail(decision, person, deps.publicUrl));
+  return round.successors.map(({ person }) => appointSignerMail(decision, person, deps.publicUrl));
+}
+
+/** Skips a signer who was asked after the reminder fell due, because its link would revoke the one she has just got. */
+async function buildSignatureReminders(
+  deps: ReminderDeps,
+  decision: Decision,
+  { work, number, responsible }: ReminderRound,
+): Promise<Mail[]> {
+  const [mails, links] = await Promise.all([
+    buildSignatureRequestMails(deps, decision, true, `r${number}`),
+    deps.links.listUnrevoked(decision.id, "sign"),
+  ]);
+
+  const dueAt = work.deadline?.reminders?.[number - 1];
+  const newLinks = links.filter(({ issuedAt }) => dueAt !== undefined && issuedAt > dueAt);
+  const askedIds = responsible.filter(({ person }) => hasLinkAtAddress(person, newLinks)).map(({ person }) => person.id);
+  return mails.filter(({ link, to }) => !link || !askedIds.includes(to.personId));
 }
 
 async function reportUnansweredObjection(

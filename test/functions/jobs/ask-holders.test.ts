@@ -4,8 +4,11 @@ import { askHolders } from "#functions/jobs/reminders/ask-holders.ts";
 import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { signatureDeadline } from "#schemas/rules/deadline.rules.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
+import { runWorkSource } from "#test/support/work-sources.ts";
 
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 beforeEach(async () => {
@@ -46,6 +49,22 @@ it("does not call a signer's first request a reminder", async () => {
   await addSigner({ isStandIn: true, until: "2022-11-30" });
   await askAt("2022-11-11T02:00:00.000Z");
   expect(deps.mails.at(-1)).toMatchObject({ to: { email: deputy.email }, subject: expect.stringMatching(/^Cần ký/u) });
+});
+
+it("does not follow a new signer's request with a reminder that fell due before it", async () => {
+  await addSigner({ isStandIn: true, until: "2022-12-31" });
+  const [decision] = await deps.decisions.listUnfinished();
+  const [first = "", second = ""] = signatureDeadline(decision!, deps.clock.now()).reminders;
+  const listRecipientsAt = async (now: string) => {
+    const sentCount = deps.mails.length;
+    deps.setNow(now);
+    await runWorkSource(deps, "Remind of signatures");
+    return deps.mails.slice(sentCount).map(({ to }) => to.email);
+  };
+
+  expect(await askAt(addSeconds(first, 60))).toEqual([deputy.email]);
+  expect(await listRecipientsAt(addSeconds(first, 120))).toEqual([chairman.email]);
+  expect(await listRecipientsAt(second)).toContain(deputy.email);
 });
 
 it("leaves a decision with the signer whom it has reached, until that email bounces", async () => {
