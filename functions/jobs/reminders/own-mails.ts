@@ -64,7 +64,9 @@ async function buildSignatureReminders(
 
   const dueAt = work.deadline?.reminders?.[number - 1];
   const newLinks = links.filter(({ issuedAt }) => dueAt !== undefined && issuedAt > dueAt);
-  const askedIds = responsible.filter(({ person }) => hasLinkAtAddress(person, newLinks)).map(({ person }) => person.id);
+  const askedIds = responsible
+    .filter(({ person }) => hasLinkAtAddress(person, newLinks))
+    .map(({ person }) => person.id);
   return mails.filter(({ link, to }) => !link || !askedIds.includes(to.personId));
 }
 

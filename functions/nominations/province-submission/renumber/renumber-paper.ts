@@ -14,7 +14,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { startWriteBudget } from "../answers/apply-answer.ts";
 import { citeAsFiled, citeSubmission } from "../province-submission.rules.ts";
-import { findSenderSeat, type SenderRequest, type SenderSeat } from "../sender.ts";
+import { findSenderSeat, selectSenderSeats, type SenderRequest, type SenderSeat } from "../sender.ts";
 import { findRenumberingObstacle, finishRenumbering } from "./apply-renumbering.ts";
 import { renumberingMail, type RenumberingNews } from "./renumbering.mails.ts";
 import { renumberingMessages } from "./renumbering.messages.ts";
@@ -64,17 +64,21 @@ export function renumberPaper(deps: RenumberDeps, request: SenderRequest): Promi
 
 const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(`${pagePathname(pageContext)}?renumber`);
 
-/** The desk and the administrators may be any alliance's second person, so they open this page of its paper. */
 async function loadViewed(deps: RenumberDeps, { params, seats }: SenderRequest): Promise<Viewed> {
   const id = Id.safeParse(params.id).data;
   const paper = id === undefined ? undefined : await deps.submissions.find(id);
   if (paper?.state !== "issued" || paper.kind === "decision") throw new NotFound("The URL names no sent submission");
 
-  const senderSeat = await findSenderSeat(deps, seats, paper);
-  const seat = senderSeat ?? seats.find(({ role }) => role !== "reviewer");
+  const { seat, isSender } = await findViewingSeat(deps, seats, paper);
   const person = seat && (await deps.registry.findPerson(seat.personId));
   if (!seat || !person) throw new NotFound("The URL names no sent submission");
-  return { paper, seat, person, isSender: senderSeat !== undefined };
+  return { paper, seat, person, isSender };
+}
+
+/** The desk and the administrators may be any alliance's second person, so they open this page of its paper. */
+async function findViewingSeat(deps: RenumberDeps, seats: readonly SenderSeat[], paper: ProvinceSubmission) {
+  const senderSeat = await findSenderSeat(deps, seats, paper);
+  return { seat: senderSeat ?? seats.find(({ role }) => role !== "reviewer"), isSender: senderSeat !== undefined };
 }
 
 async function openSignedCopy({ files }: RenumberDeps, paper: ProvinceSubmission, page: string | null): Promise<Reply> {
@@ -144,7 +148,7 @@ async function confirm(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
   const confirmed = { by: Account.parse(person), as: actorFromSeat(seat), at: deps.clock.now() };
   const after = applyRenumbering(paper, waiting, confirmed);
   const news = { step: "confirmed", paper, corrected: waiting, byName: person.name } as const;
-  await saveStep(deps, after, news, await loadProposer(deps, waiting, person));
+  await saveStep(deps, after, news, await loadProposer(deps, viewed, waiting));
   await finishRenumbering(deps, after, startWriteBudget(deps));
   return reloadPage(request);
 }
@@ -165,14 +169,21 @@ async function drop(deps: RenumberDeps, request: SenderRequest, viewed: Viewed, 
     byName: person.name,
     reason: dropping.values.why,
   } as const;
-  await saveStep(deps, after, news, await loadProposer(deps, waiting, person));
+  await saveStep(deps, after, news, await loadProposer(deps, viewed, waiting));
   return reloadPage(request);
 }
 
-/** Loads the proposer as the recipient of an answer, unless it is her own. */
-async function loadProposer({ registry }: RenumberDeps, { proposed }: Waiting, answerer: Person): Promise<Person[]> {
-  const proposer = proposed.by.id === answerer.id ? undefined : await registry.findPerson(proposed.by.id);
-  return proposer ? [proposer] : [];
+/** Loads the proposer as the recipient of an answer, unless it is her own or the paper's page is now closed to her. */
+async function loadProposer(deps: RenumberDeps, viewed: Viewed, { proposed }: Waiting): Promise<Person[]> {
+  const { id } = proposed.by;
+  if (id === viewed.person.id) return [];
+
+  const [proposer, seats] = await Promise.all([
+    deps.registry.findPerson(id),
+    deps.registry.listSeatsByPerson(id, toLocalDate(deps.clock.now())),
+  ]);
+  const { seat } = await findViewingSeat(deps, selectSenderSeats(seats), viewed.paper);
+  return proposer && seat ? [proposer] : [];
 }
 
 async function saveStep(

@@ -16,6 +16,7 @@ import { showRegister } from "#functions/tracking/award-register/show-register.h
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { exportStored } from "#test/functions/reports/export/export-stored.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -310,6 +311,19 @@ describe("a submission's number", () => {
     await propose("642");
     expect((await withoutWrites(deps, () => confirm())).status).toBe(422);
   });
+
+  it.each([{ compared: key }, { drop: key, why: "Bản ký ghi 642" }])(
+    "emails no answer to a proposer who has left: %j",
+    async (answer) => {
+      await propose();
+      const roles = signedInAs("lan").seats.map((seat) => ({ ...seat, until: "2022-10-01" }));
+      await deps.importRegistryFile(RegistryFile.parse({ roles }));
+      const sentCount = deps.mails.length;
+
+      expect((await post("desk", answer)).status).toBe(303);
+      expect(deps.mails.slice(sentCount)).toEqual([]);
+    },
+  );
 
   it("takes one correction at a time", async () => {
     await propose();
