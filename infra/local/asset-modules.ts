@@ -74,7 +74,14 @@ async function minifyFile(file: string, loader: "css" | "js") {
 }
 
 async function minify(source: string, loader: "css" | "js") {
-  const { code } = await transform(source, { loader, minify: true, legalComments: "none", target: oldestBrowsers });
+  const { code } = await transform(source, {
+    loader,
+    minify: true,
+    legalComments: "none",
+    target: oldestBrowsers,
+    // Inside a function, a script's top-level names are private and can be shortened.
+    ...(loader === "js" && { format: "iife" }),
+  });
   return Buffer.from(code);
 }
 
