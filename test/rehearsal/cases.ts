@@ -16,6 +16,7 @@ import { uploadAndWaitForChecks } from "#infra/scenarios/demo/steps/nominate.ts"
 import { officerOf } from "#test/browser/support/cooperatives.ts";
 import type { BrowserSeason } from "#test/browser/support/seed-browser-season.ts";
 import { createSubmittedNomination } from "#test/journeys/support/create-nomination.ts";
+import { loadOldRegister } from "#test/journeys/support/load-old-register.ts";
 import { anAuthenticator } from "#test/support/an-authenticator.ts";
 
 export const administrator = "quantri@lmhtxvn.example";
@@ -190,6 +191,11 @@ export const cases: Readonly<Record<string, (season: BrowserSeason) => Promise<u
     const rows = "Họ và tên;Liên minh;Vai trò;Email\nLê Thị Mai;Gia Lai;Cán bộ lập hồ sơ;mai@gialai.example";
     const preview = await upload(url, administrator, "/registry/sheet", "can-bo.csv", Buffer.from(rows));
     await sendOn(await signedInBrowser(url, administrator), preview, { reason: "Theo công văn" });
+  },
+
+  "load an old register and take it back": async ({ url }) => {
+    const { pathname } = new URL(await loadOldRegister(url, "Ksor Sổ Cũ"));
+    await submit(url, reviewerIn["Gia Lai"], pathname, { reason: "Nạp nhầm sổ" });
   },
 
   "remove an uploaded file": async ({ url, nominations }) => {

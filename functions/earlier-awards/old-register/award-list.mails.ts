@@ -17,7 +17,7 @@ export function listWaitingMail(
   to: Person,
   publicUrl: string,
 ): Mail {
-  const subject = `Đề nghị xác nhận ${count} khen thưởng trong sổ cũ`;
+  const subject = `Đề nghị xác nhận ${count} khen thưởng nạp từ sổ cũ`;
   const mail = buildRoleMail("earlier-award-asked", `${first.id}-waiting`, to, subject, [
     paragraph(
       `${entered.by.name} đã nạp ${count} khen thưởng từ sổ khen thưởng cũ. Đề nghị ông/bà đối chiếu với sổ. Khi chưa được xác nhận, các khen thưởng này chưa được tính.`,
@@ -29,7 +29,7 @@ export function listWaitingMail(
 
 /** Tells a list's author that somebody else has taken it back. */
 export function listWithdrawnMail({ id, count, withdrawn }: AwardList, to: Person, publicUrl: string): Mail {
-  const subject = `Đã rút cả danh sách ${count} khen thưởng trong sổ cũ`;
+  const subject = `Đã rút cả danh sách ${count} khen thưởng nạp từ sổ cũ`;
   const mail = buildRoleMail("earlier-award-answered", `${id}-withdrawn`, to, subject, [
     paragraph(
       `Danh sách ông/bà nạp đã được rút và không được tính khi xét điều kiện.${formatNoticeReason(withdrawn?.reason)}`,
