@@ -58,6 +58,7 @@ export function earlierAwardMail(
   const { subject, intro } = (isAboutCorrection ? aboutCorrection : messages)[state];
   const reason = (withdrawn ?? answered)?.reason;
   const before = corrects?.before;
+
   const kind = state === "waiting" ? "earlier-award-asked" : "earlier-award-answered";
   const mail = buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
     paragraph(state === "refused" && entry.source ? messages.lineRefused : intro),

@@ -59,6 +59,7 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
   if (!stored) throw new NotFound(`People list ${id} was not found`);
   const { press } = stored;
   if (!press) return;
+
   const job = { ...(await loadListJob(deps, stored)), seat: press.seat };
   let list = stored;
   if (list.state === "drafted") {
@@ -77,6 +78,7 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
     }
     list = await deps.peopleLists.save({ ...list, state: "submitted", done: 0 });
   }
+
   await processPeopleList(deps, { ...job, list }, isOutOfTime);
 }
 

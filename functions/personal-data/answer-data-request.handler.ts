@@ -74,6 +74,7 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
         if (matches.length > 1) return htmlReply(pageContext, SearchPage, { form, matches });
         return showDataSubject(deps, request, subject);
       }
+
       if (unit === undefined) return { errors: { unit: errors.unit } };
       const byEnd = await deps.registry.searchAllUnits(unit, "end");
       const [{ units, hasMore }, alliances] = await Promise.all([
@@ -82,6 +83,7 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
       ]);
       const all = [...units, ...alliances.filter(({ name }) => matchesSearch(name, unit))];
       if (all.length === 0) return { errors: { unit: errors.unknownUnit } };
+
       const searched = all.slice(0, maxUnits);
       const matches = (await mapInBatches(searched, (one) => findMatches(deps, one, who))).flat();
       if (matches.length > 0) return htmlReply(pageContext, SearchPage, { form, matches });
@@ -109,9 +111,11 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Dat
   const obstacle = (await findObstacle(deps, subject)) ?? (await findObstacle(deps, whole));
   // After an objector's erasure, nothing of hers is stored under the address.
   if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return finishErasure(deps, subject);
+
   const form = erasureForm(request.language).parse(request.form);
   if (obstacle !== undefined || email === undefined || !form.values)
     return htmlReply(request.pageContext, DataSubjectPage, { subject, obstacle, form }, obstacle ? 409 : 422);
+
   await deps.personalData.erase({
     email,
     person,

@@ -179,6 +179,7 @@ export function parseAmendForm(
   ).errors;
   const form = { ...fillAmendForm(spec, posted), errors: [...rowErrors, ...main.errors] };
   if (!main.values || form.errors.length > 0) return { form };
+
   const { scope, who = [], reason, basis, askedBy } = main.values;
   const nominationIds = scope === "whole" ? activeLines(spec).map(({ nominationId }) => nominationId) : who;
   const filled = changes.filter(({ to }) => to !== "");

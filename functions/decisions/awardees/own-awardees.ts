@@ -35,6 +35,7 @@ export async function listReadableAwardeeIds(
     deps.registry.listAlliances(),
     loadLineages(deps, officerUnitIds),
   ]);
+
   const alliancesById = new Map(alliances.map((alliance) => [alliance.id, alliance]));
   const provinces = seatIds.flatMap((id) => organisationLineage(id, alliancesById)).map(({ province }) => province);
   const unitIds = [...seatIds, ...units.keys()];
@@ -44,6 +45,7 @@ export async function listReadableAwardeeIds(
       .filter(({ nominee, province }) => unitIds.includes(nominee.organisationId) || provinces.includes(province))
       .map(({ nominationId }) => nominationId),
   );
+
   const ids: Id[] = [];
   for (const candidate of candidates) if (await mayReadNomination(deps, viewer, candidate)) ids.push(candidate.id);
   return ids;

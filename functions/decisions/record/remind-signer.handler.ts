@@ -50,6 +50,7 @@ export async function remindSigner(
     seeOther(findRemedyReturn(pageContext, remedyOutcomes[notice]) ?? `${routes.decision(decision.id)}?said=${notice}`);
   const { version } = decision;
   if (form.get("form") !== String(version)) return redirectWith("changed");
+
   const now = deps.clock.now();
   const { eligible } = await loadEligibleSigners(deps, decision);
   const signerIds = eligible.map(({ person }) => person.id);
@@ -59,6 +60,7 @@ export async function remindSigner(
   const signer = { signerIds, heldSince, hasFailedMail, isBlocked };
   const refusal = findSignerReminderRefusal(decision, signer, now);
   if (refusal) return redirectWith(refusal);
+
   const mails = await buildSignatureRequestMails(deps, decision, true, `m${version}`);
   // A reminder that replaces a failed one does not count again.
   const earlier = listRemindersOfSigners(decision, signerIds);
@@ -66,6 +68,7 @@ export async function remindSigner(
   const reminded = { ...decision, remindedAt: now, reminderTimes, remindedIds: signerIds };
   const isSaved = await tryWrite(deps.decisions.save(reminded, mails));
   if (!isSaved) return redirectWith("changed");
+
   await deps.mailer.sendQueued(...mails);
   return redirectWith("reminded");
 }

@@ -48,6 +48,7 @@ export function DraftSlot(props: Props) {
   const isScored = props.checklist.slots.some((one) => one.byScale);
   const uploadUrl = routes.nominationFiles(nomination.id);
   const offer = props.reuseOffers.find((one) => one.slot === slot);
+
   return (
     <SlotRow entry={entry} state={state} summary={formatPoints(props, language)} isOpen={slot === openSlot}>
       {slot === "whole-dossier" && (

@@ -154,11 +154,13 @@ async function sendDailyDigest(
     loadTasks(deps, { person: to, seats }, { maxHiddenGroups: Infinity }),
     mailRecords.listHeldForDailyDigest(to.id),
   ]);
+
   const outdated = await selectOutdatedNews(deps, { person: to, seats }, allHeld, rows);
   if (outdated.length > 0) await mailer.dropHeld(outdated);
   const digest = selectDailyDigest(rows, last, now);
   const toldIds = collectQueuedNoticeIds(unsent, digest);
   const held = allHeld.filter((one) => !outdated.includes(one) && !toldIds.has(one.id));
+
   const units = await loadRevisingUnits(
     deps,
     rows.flatMap(({ tasks }) => tasks),

@@ -21,6 +21,7 @@ type Props = {
 export function PendingUploads({ status, action }: Props) {
   const pageContext = usePageContext();
   if (!status) return null;
+
   const { pending, late, unfinished, refresh } = status;
   const messages = filesMessages[pageContext.language];
   const path = pagePathname(pageContext);

@@ -93,6 +93,7 @@ function Change({ change, at }: Pick<Props, "at"> & { readonly change: DossierCh
         <FileLinks files={change.turned} at={at} />
       </>
     );
+
   const { added, removed } = change;
   const withAdded = removed.length > 0 ? "replaced" : "added";
   const withoutAdded = removed.length > 0 ? "removed" : "reordered";

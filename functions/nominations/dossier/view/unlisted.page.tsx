@@ -14,6 +14,7 @@ export function UnlistedNotice({ unit }: Props) {
   const pageContext = usePageContext();
   const { name, province, joining } = unit;
   if (!joining || isListedOrganisation(unit)) return null;
+
   const messages = unlistedMessages[pageContext.language];
   const { answer, at, due } = joining;
   const formUrl = `${routes.join()}?unit=${unit.id}`;

@@ -100,6 +100,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
           const grantedCount = count("held");
           const leftCount = count("left");
           const refusedCount = lines.length - grantedCount - leftCount;
+
           return (
             <Fold title={cite(paper)} result={messages.summary(grantedCount, refusedCount, leftCount)}>
               <p>{messages.recordedBy(issuer, recorded.by.name)}</p>

@@ -65,6 +65,7 @@ export function SettledSubmissionPage(props: Props) {
     ...(answering?.scanError ? [{ field: "answer-file", message: answering.scanError }] : []),
     ...(answering ? refusalErrors(props, "answer") : []),
   ];
+
   return (
     <SubmissionLayout
       {...props}

@@ -72,6 +72,7 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
   const report = async (sending?: "live" | "held"): Promise<Invocation> => {
     if (!options.isClockTrusted()) return unavailable;
     downtime.noteGap();
+
     const startedAt = clock.now();
     if (downSince !== undefined) downtime.add(downSince);
     const outages = downtime.unreported();
@@ -79,9 +80,11 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
     const lineDownSince = toInstant(line?.downSince());
     const invocation = await invoke(watchFunction, JSON.stringify({ sending, outages, lineDownSince, lost }));
     if (isStopped) return invocation;
+
     const isAnswered = invocation.outcome === "answered";
     if (isAnswered) downtime.markReported(outages);
     if (isAnswered && lost !== undefined) deleteLossNote(folder);
+
     cancelRetry();
     const output = isAnswered ? WatchOperationOutput.parse(JSON.parse(invocation.payload)) : undefined;
     latest = output ?? latest;
