@@ -1,7 +1,7 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
@@ -13,11 +13,11 @@ import { listMessages } from "./list.messages.ts";
 import { displayedState } from "./nomination-groups.rules.ts";
 
 /** The people of one list. Returned dossiers and unusual outcomes come first. */
-export function ListMembers({ members }: { readonly members: readonly Nomination[] }) {
+export function ListMembers({ members }: { readonly members: readonly ListedNomination[] }) {
   const { language } = usePageContext();
   const messages = bySheetMessages[language];
   const { fields, nameOfIndividual } = dossierMessages[language];
-  const describe = (member: Nomination): string => {
+  const describe = (member: ListedNomination): string => {
     const state = displayedState(member);
     if (state === "closed")
       return [formatCurrentEnding(member, language), formatAmendedBy(member, language)]

@@ -4,7 +4,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isAwardHeld } from "../eligibility/is-award-held.ts";
@@ -122,7 +122,7 @@ async function loadSections(
 }
 
 /** Loads the turns, organisations and seasons that the rows name. */
-async function loadRelated(deps: ListDeps, listed: readonly Nomination[], unitIds: readonly string[]) {
+async function loadRelated(deps: ListDeps, listed: readonly ListedNomination[], unitIds: readonly string[]) {
   const relatedIds = listed.flatMap((one) => [
     one.ownerId,
     ...listPossibleSeats(one).map((seat) => seat.organisationId),

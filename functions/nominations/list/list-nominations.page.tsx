@@ -9,7 +9,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
 import { isMissed } from "#functions/platform/pure/page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -41,7 +41,7 @@ type Props = {
   /** The first page of the dossiers that have passed the viewer's province. */
   readonly answered?: AnsweredPage | undefined;
   /** Drafts that the viewer writes on behalf of cooperatives. */
-  readonly written: readonly Nomination[];
+  readonly written: readonly ListedNomination[];
   readonly nextWritten?: string | undefined;
   readonly seasons: readonly Season[];
   readonly turns: ReadonlyMap<string, Turn | undefined>;
@@ -140,7 +140,7 @@ function WaitingDossiers(props: Props) {
   );
 }
 
-function WaitingTag({ nomination, turn }: { readonly nomination: Nomination; readonly turn: Turn | undefined }) {
+function WaitingTag({ nomination, turn }: { readonly nomination: ListedNomination; readonly turn: Turn | undefined }) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
@@ -169,7 +169,7 @@ function chooseLead({ mine, waiting, answered, isLaterPage, isToDoCut = false }:
 type Section = Props & {
   readonly title: string;
   readonly id: string;
-  readonly nominations: readonly Nomination[];
+  readonly nominations: readonly ListedNomination[];
 };
 
 const Section = ({ title, id, ...props }: Section) =>
@@ -180,7 +180,7 @@ const Section = ({ title, id, ...props }: Section) =>
     </section>
   );
 
-function toTask(nomination: Nomination, props: Props): TaskListItem {
+function toTask(nomination: ListedNomination, props: Props): TaskListItem {
   const { language } = usePageContext();
   const nominee = printedNominee(nomination);
   const listId = currentListId(nomination);
@@ -200,7 +200,7 @@ function toTask(nomination: Nomination, props: Props): TaskListItem {
 }
 
 /** A row that stands for a whole people list omits the facts of its single nomination. */
-function listFacts(nomination: Nomination, props: Props, isListRow: boolean): string[] {
+function listFacts(nomination: ListedNomination, props: Props, isListRow: boolean): string[] {
   const { language } = usePageContext();
   const season = props.seasons.find(({ id }) => id === nomination.seasonId);
   const seat = props.turns.get(nomination.id)?.seat;
@@ -216,7 +216,7 @@ function listFacts(nomination: Nomination, props: Props, isListRow: boolean): st
   ].filter((fact) => fact !== undefined);
 }
 
-function describeDeadline(nomination: Nomination, props: Props): string | undefined {
+function describeDeadline(nomination: ListedNomination, props: Props): string | undefined {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const turn = props.turns.get(nomination.id);
@@ -232,7 +232,7 @@ function describeDeadline(nomination: Nomination, props: Props): string | undefi
   return listMessages[language].due(formatDeadline(due, pageContext, "short"));
 }
 
-function describeState(nomination: Nomination, props: Props): Pick<TaskListItem, "badge" | "state" | "stateLabel"> {
+function describeState(nomination: ListedNomination, props: Props): Pick<TaskListItem, "badge" | "state" | "stateLabel"> {
   const { language } = usePageContext();
   const messages = listMessages[language];
   const state = displayedState(nomination);
@@ -250,7 +250,7 @@ function describeState(nomination: Nomination, props: Props): Pick<TaskListItem,
 }
 
 /** A draft is grouped with the ended nominations only if its nominee already holds the award. */
-const isDraftOfHeldAward = (nomination: Nomination, { mine }: Props): boolean =>
+const isDraftOfHeldAward = (nomination: ListedNomination, { mine }: Props): boolean =>
   displayedState(nomination) === "draft" && mine?.ended.includes(nomination) === true;
 
 /** An applicant or an ended unit is in no bloc, and keeps its former province after a merger. */

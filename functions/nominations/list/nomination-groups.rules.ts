@@ -1,4 +1,4 @@
-import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
@@ -8,14 +8,14 @@ import { submittedListId } from "../people-list/people-list.rules.ts";
 /** An organisation's nominations, grouped by whether they need its action. */
 export type NominationGroups = {
   /** Returned nominations by due date, then drafts, newest first. */
-  readonly toDo: readonly Nomination[];
-  readonly underWay: readonly Nomination[];
-  readonly ended: readonly Nomination[];
+  readonly toDo: readonly ListedNomination[];
+  readonly underWay: readonly ListedNomination[];
+  readonly ended: readonly ListedNomination[];
 };
 
-type DisplayedState = Nomination["state"] | "no-place" | "pressed";
+type DisplayedState = ListedNomination["state"] | "no-place" | "pressed";
 
-export function displayedState(nomination: Nomination): DisplayedState {
+export function displayedState(nomination: ListedNomination): DisplayedState {
   const { state, press } = nomination;
   if (state !== "closed" && isWaiting(press)) return "pressed";
   return lacksPlace(nomination) ? "no-place" : state;
@@ -23,12 +23,12 @@ export function displayedState(nomination: Nomination): DisplayedState {
 
 /** Groups and sorts an organisation's nominations into to do, under way and ended. Drafts for an award already held count as ended. */
 export function groupNominations(
-  nominations: readonly Nomination[],
-  alreadyAwarded: readonly Nomination[] = [],
+  nominations: readonly ListedNomination[],
+  alreadyAwarded: readonly ListedNomination[] = [],
 ): NominationGroups {
   const inStates = (...states: readonly DisplayedState[]) =>
     nominations.filter((nomination) => states.includes(displayedState(nomination)));
-  const newestFirst = (a: Nomination, b: Nomination) => (a.updatedAt > b.updatedAt ? -1 : 1);
+  const newestFirst = (a: ListedNomination, b: ListedNomination) => (a.updatedAt > b.updatedAt ? -1 : 1);
   return {
     toDo: [
       ...inStates("returned").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
@@ -44,14 +44,14 @@ export function groupNominations(
 /**
  * Returns the id of the people list under which a nomination is still shown; undefined once it is handled on its own.
  */
-export function currentListId(nomination: Nomination): Id | undefined {
+export function currentListId(nomination: ListedNomination): Id | undefined {
   if (nomination.state === "draft") return nomination.listId;
   const isAwarded = awardStanding(nomination).state === "held";
   return nomination.state === "in-stage" || isAwarded ? submittedListId(nomination) : undefined;
 }
 
 /** Keeps only the first nomination of each people list, to represent the whole list. */
-export const collapseLists = (nominations: readonly Nomination[]): readonly Nomination[] =>
+export const collapseLists = (nominations: readonly ListedNomination[]): readonly ListedNomination[] =>
   nominations.filter((nomination, index) => {
     const listId = currentListId(nomination);
     return listId === undefined || nominations.findIndex((other) => currentListId(other) === listId) === index;

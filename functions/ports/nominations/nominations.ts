@@ -174,7 +174,7 @@ export type NominationStore = {
   /** Reads the counters in one request. If all `seats` are reviewers', it reads only their provinces'. */
   readonly countOpen: (seats?: readonly Seat[]) => Promise<OpenCount[]>;
   /** Lists the drafts that a person is writing on behalf of cooperatives, oldest first. */
-  readonly listDraftsByWriter: (personId: string, cursor?: string) => Lagging<Page<Nomination>>;
+  readonly listDraftsByWriter: (personId: string, cursor?: string) => Lagging<Page<ListedNomination>>;
   /**
    * Lists a season's nominations in a stage, longest waiting first and blocked ones last. The cluster vote stage is
    * queried by `clusterId`; without it, only nominations whose cluster is not yet known are returned.

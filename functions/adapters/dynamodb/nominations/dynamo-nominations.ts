@@ -124,9 +124,10 @@ export const dynamoNominations = (table: WorkTable): NominationStore => ({
   ...createReviewQueueMethods(table),
   listDraftsByWriter: (personId, cursor) => {
     const partition = indexPartitions.holderOfDrafts(personId);
-    return table.queryLagging(Nomination, {
+    return table.queryLagging(ListedNomination, {
       index: "byHolder",
       partition,
+      projection: listedNominationAttributes(),
       limit: pageSize,
       cursor,
     });
