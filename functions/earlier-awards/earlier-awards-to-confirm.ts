@@ -1,6 +1,7 @@
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Page } from "#functions/ports/paging.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -11,19 +12,22 @@ import { loadUnitScopes } from "./load-entries.ts";
 export type EarlierAwardToConfirm = { readonly entry: EarlierAward; readonly unit: Organisation };
 
 /**
- * Lists the earlier awards that the viewer may confirm, oldest first. The province is looked up on each call, so
- * waiting entries follow a merger.
+ * Lists the earlier awards that the viewer may confirm, of one page of the queue that all provinces share, oldest
+ * first. The province is looked up on each call, so waiting entries follow a merger.
  */
 export async function listEarlierAwardsToConfirm(
   deps: Pick<Deps, "clock" | "earlierAwards" | "registry">,
   viewer: Viewer,
-): Promise<EarlierAwardToConfirm[]> {
-  if (!findViewerSeat(viewer, ["reviewer", "desk", "administrator"])) return [];
-  const waiting = await deps.earlierAwards.listByState("waiting");
-  const scopes = await loadUnitScopes(deps, waiting);
+  cursor?: string,
+): Promise<Page<EarlierAwardToConfirm>> {
+  if (!findViewerSeat(viewer, ["reviewer", "desk", "administrator"])) return { items: [] };
+
+  const waiting = await deps.earlierAwards.listPageByState("waiting", cursor);
+  const scopes = await loadUnitScopes(deps, waiting.items);
   const judge = await loadJudge(deps, viewer);
-  return waiting.flatMap((entry) => {
+  const items = waiting.items.flatMap((entry) => {
     const scope = scopes.get(entry.organisationId);
     return scope && findConfirmerSeat(judge, scope, entry) ? [{ entry, unit: scope.unit }] : [];
   });
+  return { ...waiting, items };
 }

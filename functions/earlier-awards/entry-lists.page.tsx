@@ -2,10 +2,12 @@ import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.r
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormField, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import type { Page } from "#functions/ports/paging.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -143,18 +145,21 @@ type ToConfirmProps = {
   /** The units of which the viewer is an officer. */
   readonly units: readonly Organisation[];
   /** Undefined if the viewer confirms nothing. */
-  readonly waiting: readonly Row[] | undefined;
+  readonly waiting: Page<Row> | undefined;
+  readonly isLaterPage: boolean;
 };
 
 /** Renders the entries that wait for the viewer, and links to the units that the viewer enters for. */
-export function EntriesToConfirmPage({ units, waiting }: ToConfirmProps) {
+export function EntriesToConfirmPage({ units, waiting, isLaterPage }: ToConfirmProps) {
   const { language } = usePageContext();
   const messages = earlierAwardMessages[language];
   const title = waiting ? messages.toConfirm : messages.title;
+  const empty = isLaterPage || waiting?.next !== undefined ? messages.noneOnPage : messages.nothingToConfirm;
   return (
     <Layout title={title} width="board">
       <PageHead title={title} />
-      {waiting && <EntryTable rows={waiting} caption={title} empty={messages.nothingToConfirm} />}
+      {waiting && <EntryTable rows={waiting.items} caption={title} empty={empty} />}
+      <PageLinks next={waiting?.next} />
       {units.map(({ id, name }) => (
         <p class="action">
           <a href={routes.unitEarlierAwards(id)}>{messages.forUnit(name)}</a>

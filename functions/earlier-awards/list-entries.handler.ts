@@ -13,7 +13,7 @@ const dependencies = [providers.clock, providers.earlierAwards, providers.regist
 /** Lists the entries that wait for the viewer. An officer of one unit goes straight to its page. */
 export async function listEntries(
   deps: DepsFrom<typeof dependencies>,
-  { pageContext, viewer }: SignedInRequest,
+  { pageContext, query, viewer }: SignedInRequest,
 ): Promise<Reply> {
   const isConfirmer = findViewerSeat(viewer, ["reviewer", "desk", "administrator"]) !== undefined;
   const ids = [
@@ -22,11 +22,12 @@ export async function listEntries(
   if (!isConfirmer && ids.length === 1) return seeOther(routes.unitEarlierAwards(ids.join()));
   const [units, waiting] = await Promise.all([
     deps.registry.findOrganisations(ids),
-    listEarlierAwardsToConfirm(deps, viewer),
+    listEarlierAwardsToConfirm(deps, viewer, query.get("after") ?? undefined),
   ]);
   return htmlReply(pageContext, EntriesToConfirmPage, {
     units,
     waiting: isConfirmer ? waiting : undefined,
+    isLaterPage: query.has("after"),
   });
 }
 

@@ -232,7 +232,10 @@ function describeDeadline(nomination: ListedNomination, props: Props): string | 
   return listMessages[language].due(formatDeadline(due, pageContext, "short"));
 }
 
-function describeState(nomination: ListedNomination, props: Props): Pick<TaskListItem, "badge" | "state" | "stateLabel"> {
+function describeState(
+  nomination: ListedNomination,
+  props: Props,
+): Pick<TaskListItem, "badge" | "state" | "stateLabel"> {
   const { language } = usePageContext();
   const messages = listMessages[language];
   const state = displayedState(nomination);

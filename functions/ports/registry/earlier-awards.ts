@@ -38,7 +38,7 @@ export type EarlierAwardStore = AwardListStore & {
    * answer or list, it lists only the first.
    */
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
-  readonly listConfirmedPage: (cursor?: string) => Lagging<Page<EarlierAward>>;
+  readonly listPageByState: (state: "waiting" | "confirmed", cursor?: string) => Lagging<Page<EarlierAward>>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log in the same
    * transaction, which also saves `nextInLine` and `correction`. Throws `StaleWrite` on a conflict.

@@ -44,7 +44,7 @@ export async function readEarlierAwards(
 
 /** An entry with a source is exported with its paper. */
 async function listDeclared(deps: ExportDeps, after: string | undefined): Promise<Page<EarlierAward | PastAward>> {
-  const page = await deps.earlierAwards.listConfirmedPage(after);
+  const page = await deps.earlierAwards.listPageByState("confirmed", after);
   return { ...page, items: page.items.filter(({ source }) => !source) };
 }
 

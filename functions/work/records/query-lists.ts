@@ -29,7 +29,7 @@ export const maxRows = {
   stalls: 20,
   blocked: 20,
   missed: 8,
-  earlierAwards: 100,
+  earlierAwards: 50,
   reviewsAndAwards: 60,
 };
 

@@ -6,6 +6,7 @@ import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.
 import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { listEarlierAwardsToConfirm } from "#functions/earlier-awards/earlier-awards-to-confirm.ts";
 import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
+import { listEntries } from "#functions/earlier-awards/list-entries.handler.ts";
 import { loadEntry } from "#functions/earlier-awards/load-entries.ts";
 import { showHome } from "#functions/home/show-home.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
@@ -57,7 +58,7 @@ const obstacles = async (award: AwardCode, organisationId = "htx-po-ko") => {
   const input = { season, campaign: { from: "2022-01-01" }, award, nominee, pastAwards };
   return checkEligibility(input, "2022-10-10").map(({ kind }) => kind);
 };
-const waitingFor = async (who: string) => (await listEarlierAwardsToConfirm(deps, signedInAs(who))).length;
+const waitingFor = async (who: string) => (await listEarlierAwardsToConfirm(deps, signedInAs(who))).items.length;
 
 it("counts three years for the sector's title only when all are confirmed", async () => {
   await send(1, { year: "2019" });
@@ -261,4 +262,18 @@ it("keeps the pages of a scan in the order in which they were picked", async () 
     await addToEarlierAward(deps, { ...anAcceptedFile(id, "evidence"), id: anId("f", index), batch });
   }
   expect((await deps.earlierAwards.find(id))?.files.map(({ batch }) => batch?.index)).toEqual([1, 2, 3]);
+});
+
+it("pages a long queue, and does not say that nothing waits before its end", async () => {
+  await send(1);
+  const entry = await deps.earlierAwards.find(anId("e", 1));
+  for (let number = 2; number <= 151; number += 1)
+    await deps.earlierAwards.save({ ...entry, id: anId("e", number), version: 0 });
+
+  const viewer = signedInAs("lan");
+  const first = await listEarlierAwardsToConfirm(deps, viewer);
+  const second = await listEarlierAwardsToConfirm(deps, viewer, first.next);
+  expect([first.items.length, second.items.length, second.next]).toEqual([150, 1, undefined]);
+  const ofOtherProvince = parsePage(await listEntries(deps, aSignedInRequest(signedInAs("binh"))));
+  expect(ofOtherProvince.text).toContain("Trang này không có khai báo nào");
 });

@@ -19,7 +19,8 @@ import { buildRegisterKeys } from "./register-keys.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
 
-const confirmedPageSize = 200;
+/** A page that lists waiting entries also reads their units. */
+const pageSizes = { waiting: 150, confirmed: 200 };
 
 const eventKinds = {
   draft: "award-entered",
@@ -49,11 +50,11 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       ? table.queryTracked(EarlierAward, query)
       : table.queryAllLagging(EarlierAward, query, limit);
   },
-  listConfirmedPage: (cursor) =>
+  listPageByState: (state, cursor) =>
     table.queryLagging(EarlierAward, {
       index: "byQueue",
-      partition: entryKeys.queueOfEarlierAwards("confirmed"),
-      limit: confirmedPageSize,
+      partition: entryKeys.queueOfEarlierAwards(state),
+      limit: pageSizes[state],
       cursor,
     }),
   save: async (entry, logged) => {
