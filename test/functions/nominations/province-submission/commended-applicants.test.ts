@@ -97,8 +97,9 @@ describe("a list's shared merit", () => {
 
   it("gives way to a line's own merit", async () => {
     const { paperId } = await draw("HTX Pô Kô; Tăng lãi\nLê An; HTX Pô Kô; Kế toán", { sharedMerit });
-    for (const text of await readDrawn(paperId))
-      expect(text).toMatch(/Tăng lãi","name":"HTX Pô Kô".*Đã đoạt giải tại Hội chợ","name":"[^"]*Lê An"/u);
+    const [decision, certificates] = await readDrawn(paperId);
+    expect(decision).toMatch(/Tăng lãi","name":"HTX Pô Kô".*\{"name":"Lê An".*cá nhân đã đoạt giải tại Hội chợ/u);
+    expect(certificates).toMatch(/Tăng lãi","name":"HTX Pô Kô".*Đã đoạt giải tại Hội chợ","name":"[^"]*Lê An"/u);
   });
 
   it("is in the form when the list is drawn again", async () => {
