@@ -7,7 +7,6 @@ import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormField, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
-import type { Page } from "#functions/ports/paging.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -145,7 +144,7 @@ type ToConfirmProps = {
   /** The units of which the viewer is an officer. */
   readonly units: readonly Organisation[];
   /** Undefined if the viewer confirms nothing. */
-  readonly waiting: Page<Row> | undefined;
+  readonly waiting: { readonly items: readonly Row[]; readonly next?: string } | undefined;
   readonly isLaterPage: boolean;
 };
 

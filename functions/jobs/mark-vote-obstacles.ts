@@ -1,4 +1,5 @@
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { planTimeToVote } from "#functions/nominations/turn/time-to-vote.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadBallotOnlyIds } from "#functions/votes/bloc-meeting/cancelled-ballots.ts";
 import {
@@ -7,7 +8,6 @@ import {
 } from "#functions/votes/session/open/check-session-eligibility.ts";
 import { validatePlaces, withFlagPlaces } from "#functions/votes/session/open/list-places.rules.ts";
 import { countMissingVoters } from "#functions/votes/session/open/opening-work.rules.ts";
-import { planTimeToVote } from "#functions/votes/session/open/time-to-vote.ts";
 import type { SessionBody } from "#functions/votes/session/session-body.rules.ts";
 import {
   loadWaitingListWithHistory,

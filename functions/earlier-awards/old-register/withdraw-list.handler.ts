@@ -1,12 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findSuccessorSeat } from "#functions/nominations/eligibility/load-lineages.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { selectListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import { selectListPage } from "#functions/registry/seats/list/paging.rules.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";

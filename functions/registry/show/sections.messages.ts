@@ -57,12 +57,6 @@ export const sectionMessages = defineMessages({
     allianceCount: (count: number) => `${count} liên minh`,
     seasonsOf: (year: number) => `Đợt xét năm ${year}`,
     mergers: { alliance: "Liên minh mới", members: "Hợp từ", none: "Chưa có việc sáp nhập nào." },
-    pager: {
-      label: "Các trang",
-      previous: "Trang trước",
-      next: "Trang sau",
-      position: (number: number, count: number) => `Trang ${number}/${count}`,
-    },
   },
   en: {
     groups: { often: "Often", yearly: "Once a year", rarely: "Rarely" },
@@ -119,11 +113,5 @@ export const sectionMessages = defineMessages({
     allianceCount: (count: number) => withCount(count, "alliance"),
     seasonsOf: (year: number) => `Seasons of ${year}`,
     mergers: { alliance: "New alliance", members: "Formed from", none: "There are no mergers." },
-    pager: {
-      label: "Pages",
-      previous: "Previous page",
-      next: "Next page",
-      position: (number: number, count: number) => `Page ${number} of ${count}`,
-    },
   },
 });

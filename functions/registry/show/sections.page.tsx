@@ -1,5 +1,7 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { Pager } from "#functions/platform/numbered-pages/pager.page.tsx";
+import type { ListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { countVacantSeats, type Vacancy } from "#functions/work/registry/vacancies.rules.ts";
@@ -13,8 +15,6 @@ import { appointPath } from "#schemas/work/obligation.ts";
 import { lawMessages } from "../law/law.messages.ts";
 import { mergeMessages } from "../merge/merge.messages.ts";
 import { registryMessages } from "../registry.messages.ts";
-import { Pager } from "../seats/list/pager.page.tsx";
-import type { ListPage } from "../seats/list/paging.rules.ts";
 import { RoleFilterForm, RoleHolders, WiderSearchLink, type RolesProps } from "../seats/list/registry-roles.page.tsx";
 import { ValidityCell } from "../validity-cell.page.tsx";
 import { regulationMessages } from "../vote-regulations/regulate.messages.ts";

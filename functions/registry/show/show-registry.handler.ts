@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { selectListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -11,7 +12,6 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { loadRoles } from "../seats/list/load-roles.ts";
-import { selectListPage } from "../seats/list/paging.rules.ts";
 import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
 import { loadLeaversRoles, loadRolesBesideProposal } from "../seats/other-roles/load-other-roles.ts";
 import { isSiblingProposal } from "../second-approval/sibling-proposals.rules.ts";

@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findVotingYear, suggestAwardYear } from "#functions/campaigns/award-year.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { selectListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -9,7 +10,6 @@ import { findVacancies } from "#functions/work/registry/vacancies.rules.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadRoles } from "../seats/list/load-roles.ts";
-import { selectListPage } from "../seats/list/paging.rules.ts";
 import { readRoleFilter } from "../seats/list/role-filter.rules.ts";
 import { loadCalendar } from "./load-calendar.ts";
 import { loadPendingProposals } from "./load-proposals.ts";

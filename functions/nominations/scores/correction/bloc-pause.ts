@@ -2,11 +2,11 @@ import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { planTimeToVote } from "#functions/votes/session/open/time-to-vote.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import { loadBlocCorrections } from "../../turn/load-bloc-corrections.ts";
+import { planTimeToVote } from "../../turn/time-to-vote.ts";
 import { awaitsScore, selectTurnFacts, type TurnFacts } from "../../turn/turn.rules.ts";
 
 const pageSize = 250;

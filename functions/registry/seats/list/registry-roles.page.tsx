@@ -3,6 +3,8 @@ import { SelectField, TextField } from "#functions/platform/components/forms/fie
 import { FilterRow } from "#functions/platform/components/forms/filter-row.tsx";
 import { NameList, NameRow } from "#functions/platform/components/name-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { Pager } from "#functions/platform/numbered-pages/pager.page.tsx";
+import type { ListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { decisionSigningCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { RoleName } from "#schemas/registry/registry.ts";
@@ -13,8 +15,6 @@ import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { sectionMessages } from "../../show/sections.messages.ts";
 import { describeTermLimit } from "../term.messages.ts";
-import { Pager } from "./pager.page.tsx";
-import type { ListPage } from "./paging.rules.ts";
 import { type ListedRole, type RoleFilter, toFilterParameters } from "./role-filter.rules.ts";
 
 export type RolesProps = {

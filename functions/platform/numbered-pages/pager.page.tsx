@@ -1,6 +1,6 @@
-import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { sectionMessages } from "../../show/sections.messages.ts";
+import { usePageContext } from "../components/use-page-context.ts";
+import { pagePathname } from "../pure/page-context.ts";
+import { pagerMessages } from "./pager.messages.ts";
 import type { ListPage } from "./paging.rules.ts";
 
 type Props = {
@@ -13,7 +13,7 @@ type Props = {
 export function Pager({ page: { number, count }, parameters = {} }: Props) {
   const pageContext = usePageContext();
   if (count === 1) return null;
-  const messages = sectionMessages[pageContext.language].pager;
+  const messages = pagerMessages[pageContext.language];
   const filter = Object.entries(parameters).filter(([, value]) => value !== "");
   const urlOf = (page: number) =>
     `${pagePathname(pageContext)}?${new URLSearchParams([...filter, ["page", String(page)]]).toString()}`;
