@@ -12,7 +12,7 @@ import { Email } from "#schemas/primitives.ts";
 import { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
-import { type DataSubject, listErasableObjections } from "./data-subject.rules.ts";
+import { type DataSubject, isUnknownAddress } from "./data-subject.rules.ts";
 import { buildExport, formatExport } from "./export.rules.ts";
 import { findMatches, findObstacle, loadDataSubject } from "./load-data-subject.ts";
 import { erasureForm, type Match, searchForm } from "./request-forms.rules.ts";
@@ -68,8 +68,6 @@ function search(deps: RequestDeps, request: AuthorisedRequest): Promise<Reply> {
         const { data: email } = Email.safeParse(who.toLowerCase());
         if (email === undefined) return { errors: { who: errors.email } };
         const subject = await loadDataSubject(deps, { email }, request.viewer);
-        if (!subject.person && listErasableObjections(subject).length === 0)
-          return { errors: { who: errors.unknownEmail } };
         const matches = listMailboxUsers(subject, email);
         if (matches.length > 1) return htmlReply(pageContext, SearchPage, { form, matches });
         return showDataSubject(deps, request, subject);
@@ -106,9 +104,7 @@ async function showDataSubject(deps: RequestDeps, request: AuthorisedRequest, su
 
 async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: DataSubject) {
   const { key, email, person } = subject;
-  // `subject` hides the objections to the viewer's own case, which are erased too, or stop the erasure.
-  const whole = await loadDataSubject(deps, key);
-  const obstacle = (await findObstacle(deps, subject)) ?? (await findObstacle(deps, whole));
+  const obstacle = await findObstacle(deps, subject);
   // After an objector's erasure, nothing of hers is stored under the address.
   if (obstacle === "erased" || (obstacle === "nothing" && "email" in key)) return finishErasure(deps, subject);
 
@@ -121,10 +117,11 @@ async function erase(deps: RequestDeps, request: AuthorisedRequest, subject: Dat
     person,
     unitIds: subject.organisations.map(({ id }) => id),
     passkeys: subject.passkeys,
-    objections: listErasableObjections(whole),
+    objections: [...subject.objections, ...subject.hiddenObjections],
+    isAlwaysLogged: isUnknownAddress(subject),
     actor: actorFromSeat(request.seat),
     precondition: async () => {
-      const latest = await findObstacle(deps, await loadDataSubject(deps, key));
+      const latest = await findObstacle(deps, await loadDataSubject(deps, key, request.viewer));
       if (latest === "seat" || latest === "work")
         throw new IllegalMove("The person got a seat or work during the erasure");
     },

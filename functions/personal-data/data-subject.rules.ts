@@ -24,8 +24,8 @@ export type DataSubject = {
   readonly corrections: readonly SeatEvent[];
   /** The objections from the address in the subject's present or former name. */
   readonly objections: readonly Objection[];
-  /** Those from the address whose author no page may name. Nobody can tell whose they are, so an erasure covers them. */
-  readonly unnamedObjections: readonly Objection[];
+  /** Those whose author the viewer may not know. An erasure covers them, and nothing that she sees depends on them. */
+  readonly hiddenObjections: readonly Objection[];
   /** The other people who objected from the address. Their objections are neither exported nor erased. */
   readonly otherObjectors: readonly string[];
   readonly nominations: readonly { nomination: Nomination; fileNames: readonly string[] }[];
@@ -46,32 +46,38 @@ export type Obstacle = "erased" | "nothing" | "seat" | "work";
 export const listJoinRequests = ({ organisations, person }: DataSubject): Organisation[] =>
   organisations.filter(({ joining }) => joining && joining.personId === person?.id);
 
-/** The objections that were sent from one address, by whether a page may name their author. */
-export type SentObjections = { readonly named: readonly Objection[]; readonly unnamed: readonly Objection[] };
+/** Whether the viewer can see nobody at the address. It may still have sent hidden objections. */
+export const isUnknownAddress = ({ key }: DataSubject): boolean => "email" in key && key.objector === "";
+
+/** The objections that were sent from one address, by who may know their author. */
+export type SentObjections = {
+  readonly named: readonly Objection[];
+  /** The viewer may not, because they concern her own case. */
+  readonly ownCase: readonly Objection[];
+  /** Nobody may, so nobody can tell whose they are, and any erasure at the address covers them. */
+  readonly unnamed: readonly Objection[];
+};
 
 /** Offices share mailboxes, so only the name tells a subject's objections from those of others. */
-export function withObjections(subject: DataSubject, { named, unnamed }: SentObjections): DataSubject {
+export function withObjections(subject: DataSubject, { named, ownCase, unnamed }: SentObjections): DataSubject {
   const ownNames = [
     subject.name,
     ...(subject.person?.formerly ?? []).map((former) => former.name),
     ...subject.corrections.flatMap(({ facts }) => facts["fromName"] ?? []),
   ];
-  const objections = named.filter(({ name }) => ownNames.some((own) => isSameName(own, name)));
+  const isInOwnName = ({ name }: Objection) => ownNames.some((own) => isSameName(own, name));
+  const objections = named.filter(isInOwnName);
+  const hiddenObjections = [...unnamed, ...(isUnknownAddress(subject) ? ownCase : ownCase.filter(isInOwnName))];
 
   const names = named.filter((objection) => !objections.includes(objection)).map(({ name }) => name);
   const otherObjectors = names.filter((name, index) => names.findIndex((other) => isSameName(other, name)) === index);
-  return { ...subject, objections, unnamedObjections: unnamed, otherObjectors };
+  return { ...subject, objections, hiddenObjections, otherObjectors };
 }
 
-export const listErasableObjections = ({ objections, unnamedObjections }: DataSubject): Objection[] => [
-  ...objections,
-  ...unnamedObjections,
-];
-
 export function findStoredObstacle(subject: DataSubject, today: LocalDate): Obstacle | undefined {
-  const { email, person } = subject;
-  const objections = listErasableObjections(subject);
-  if (email === undefined || (!person && objections.length === 0)) return "nothing";
+  const { email, person, objections } = subject;
+  const mayHaveData = person !== undefined || objections.length > 0 || isUnknownAddress(subject);
+  if (email === undefined || !mayHaveData) return "nothing";
   if (isErasedAddress(email)) return "erased";
   if (listLiveTerms(subject.terms, subject.organisations, today).length > 0) return "seat";
   return objections.some(({ answeredAt }) => answeredAt === undefined) ? "work" : undefined;

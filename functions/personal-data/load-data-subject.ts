@@ -35,7 +35,7 @@ const noRecords = {
   apiKeys: [],
   corrections: [],
   objections: [],
-  unnamedObjections: [],
+  hiddenObjections: [],
   otherObjectors: [],
   nominations: [],
   awards: [],
@@ -96,11 +96,11 @@ function toNameMatches(unit: Organisation, people: readonly NamedPerson[]) {
   return [...new Map(matches.map((match) => [match.name, match])).values()];
 }
 
-/** With `viewer`, it omits the objections in their own cases, so that a nominee cannot look up who objected. */
+/** It hides the objections in the viewer's own cases, so that a nominee cannot look up who objected. */
 export async function loadDataSubject(
   deps: DataSubjectDeps,
   key: DataSubjectKey,
-  viewer?: Viewer,
+  viewer: Viewer,
 ): Promise<DataSubject> {
   if ("organisation" in key) return loadNominee(deps, key);
 
@@ -149,17 +149,19 @@ async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataS
 async function loadSentObjections(
   deps: DataSubjectDeps,
   email: string,
-  viewer: Viewer | undefined,
+  viewer: Viewer,
 ): Promise<SentObjections> {
   const sent = await deps.personalData.listObjections(email);
-  const judge = viewer && (await loadJudge(deps, viewer));
+  const judge = await loadJudge(deps, viewer);
   const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
-  const ownIds = objected.flatMap((one) => (judge && isOwnDeskCase(one, judge) ? one.id : []));
+  const ownIds = objected.flatMap((one) => (isOwnDeskCase(one, judge) ? one.id : []));
   const unnamedIds = objected.filter(hidesObjectors).map(({ id }) => id);
 
-  const visible = sent.filter(({ nominationId }) => !ownIds.includes(nominationId));
-  const unnamed = visible.filter(({ nominationId }) => unnamedIds.includes(nominationId));
-  return { named: visible.filter((objection) => !unnamed.includes(objection)), unnamed };
+  const { named = [], ownCase = [], unnamed = [] } = Object.groupBy(sent, ({ nominationId }) => {
+    if (unnamedIds.includes(nominationId)) return "unnamed";
+    return ownIds.includes(nominationId) ? "ownCase" : "named";
+  });
+  return { named, ownCase, unnamed };
 }
 
 async function loadNominee(

@@ -10,12 +10,14 @@ export const requestMessages = defineMessages({
     find: "Tìm",
     errors: {
       email: "Địa chỉ thư chưa đúng dạng, ví dụ hoa@htx.vn",
-      unknownEmail: "Không có tài khoản hay ý kiến nào mang địa chỉ này",
       unit: "Ghi tên đơn vị của người này",
       unknownUnit: "Không có đơn vị nào tên như vậy",
       manyUnits: "Có quá nhiều đơn vị tên như vậy. Hãy ghi tên đầy đủ hơn",
       nobody: "Đơn vị này không có ai tên như vậy",
     },
+    unknownAddress: "Không thấy tài khoản hay ý kiến nào mang địa chỉ này",
+    unknownAddressNext:
+      "Hãy kiểm tra lại địa chỉ. Có những ý kiến mà trang này không được cho biết người gửi, nên địa chỉ nào cũng xóa được ở bên dưới.",
     matches: "Những người tìm thấy",
     objector: "người gửi ý kiến",
     account: "người giữ vai trò",
@@ -26,6 +28,8 @@ export const requestMessages = defineMessages({
     eraseTitle: "Xóa dữ liệu liên hệ",
     consequence:
       "Địa chỉ thư và số điện thoại sẽ bị xóa, cùng tên ghi trên các ý kiến đã gửi. Phiên đăng nhập, đường dẫn, khóa truy cập và khóa API của người này hết hiệu lực. Việc này không hoàn tác được.",
+    hiddenObjections:
+      "Nếu có ý kiến mà trang này không được hiện, tên và địa chỉ thư trên đó cũng bị xóa; với ý kiến chưa được trả lời thì xóa khi trả lời.",
     othersStay: (names: string) =>
       `Ý kiến gửi từ cùng địa chỉ này dưới tên khác được giữ nguyên: ${names}. Nếu đó cũng là người này, hãy tìm theo địa chỉ thư và xóa riêng từng tên.`,
     consent: "Người này đã yêu cầu xóa, và tôi đã đọc những gì còn lại",
@@ -52,12 +56,14 @@ export const requestMessages = defineMessages({
     find: "Find",
     errors: {
       email: "Enter an email address such as hoa@htx.vn",
-      unknownEmail: "No account or objection has this address",
       unit: "Enter the name of this person’s unit",
       unknownUnit: "No unit has such a name",
       manyUnits: "Too many units have such a name. Enter more of it",
       nobody: "Nobody of this unit has such a name",
     },
+    unknownAddress: "No account or objection is shown for this address",
+    unknownAddressNext:
+      "Check the address. This page may not reveal who sent some objections, so any address can be erased below.",
     matches: "People found",
     objector: "objector",
     account: "role holder",
@@ -68,6 +74,8 @@ export const requestMessages = defineMessages({
     eraseTitle: "Erase contact data",
     consequence:
       "The email address and phone number will be erased, as will the name on this person’s objections. This person’s sessions, links, passkeys and API keys stop working. This cannot be undone.",
+    hiddenObjections:
+      "Any objection that this page may not show loses its name and address too. An open one does so when it is answered.",
     othersStay: (names) =>
       `Objections from the same address in other names stay as they are: ${names}. If those are this person too, search by the address and erase each name.`,
     consent: "This person has asked for erasure, and I have read what remains",

@@ -9,7 +9,7 @@ import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.p
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { Obstacle, DataSubject } from "./data-subject.rules.ts";
+import { type Obstacle, type DataSubject, isUnknownAddress } from "./data-subject.rules.ts";
 import { exportMessages } from "./export.messages.ts";
 import { buildExport, labelExport } from "./export.rules.ts";
 import { noticeMessages } from "./notice.messages.ts";
@@ -70,6 +70,11 @@ export function DataSubjectPage({ subject, obstacle, form }: DataSubjectProps) {
     <Layout title={messages.title}>
       {obstacle === undefined && <FormProblems form={form} />}
       <PageHead title={messages.title} caption={subject.name} />
+      {isUnknownAddress(subject) && (
+        <Notice kind="info" title={messages.unknownAddress}>
+          <p>{messages.unknownAddressNext}</p>
+        </Notice>
+      )}
       {labelExport(buildExport(subject, language), language).map(({ title, entries }) => (
         <>
           <h2>{title}</h2>
@@ -90,6 +95,7 @@ export function DataSubjectPage({ subject, obstacle, form }: DataSubjectProps) {
           values={{ ...subject.key, step: "erase" }}
         >
           <p>{messages.consequence}</p>
+          <p>{messages.hiddenObjections}</p>
           {subject.otherObjectors.length > 0 && <p>{messages.othersStay(subject.otherObjectors.join(", "))}</p>}
           <FormFields form={form} />
         </ConfirmStep>

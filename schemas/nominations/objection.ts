@@ -20,6 +20,8 @@ export const Objection = ObjectionInput.extend({
   nominee: z.string(),
   at: Instant,
   answeredAt: Instant.optional(),
+  /** Set if its author's erasure was recorded while it was open. The answer then erases her name and address. */
+  erasureAskedAt: Instant.optional(),
 });
 export type Objection = z.infer<typeof Objection>;
 

@@ -49,4 +49,6 @@ export const buildObjectionWrite = (objection: Objection): TableWrite => ({
       holderSK: `OBJECTION#${objection.at}#${objection.nominationId}`,
     }),
   },
+  // An erasure marks an open objection without changing its nomination's version.
+  when: { erasureAskedAt: objection.erasureAskedAt },
 });

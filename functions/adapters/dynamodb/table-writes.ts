@@ -11,6 +11,8 @@ type Condition =
   | { readonly state: string; readonly version?: number | undefined }
   | { readonly at: string }
   | { readonly until: string | undefined }
+  | { readonly erasureAskedAt: string | undefined }
+  | { readonly answeredAt: undefined }
   | { readonly id: undefined }
   | { readonly continuedBy: undefined };
 

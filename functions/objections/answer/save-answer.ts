@@ -10,6 +10,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Objection, ObjectionFinding } from "#schemas/nominations/objection.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import { withoutObjector } from "#schemas/rules/registry/erase-person.rules.ts";
 import { objectionAnswerMail } from "./answer.mails.ts";
 import { hasSameAnswer, type ObjectionRange, selectObjectionsToAnswer } from "./answer.rules.ts";
 
@@ -55,13 +56,18 @@ export async function saveObjectionAnswer(
     await saveEdit(deps, {
       before,
       after,
-      objections: answered.map((entry) => ({ ...entry, answeredAt: at })),
+      objections: answered.map((entry) => closeObjection(entry, at)),
       events,
       mails,
     });
     await mailer.sendQueued(...mails);
     return true;
   });
+}
+
+function closeObjection(objection: Objection, answeredAt: Instant): Objection {
+  const answered = { ...objection, answeredAt };
+  return objection.erasureAskedAt === undefined ? answered : withoutObjector(answered);
 }
 
 /** The event quotes the objection, unless that was found too vague. */

@@ -12,8 +12,10 @@ export type Erasure = {
   /** Where the person has held a seat. These may have their phone number. */
   readonly unitIds: readonly string[];
   readonly passkeys?: readonly Passkey[];
-  /** Any other objection from the address is somebody else's, and stays with its answer. */
+  /** An open one is erased when it is answered. Any other from the address is somebody else's, and stays. */
   readonly objections?: readonly Objection[];
+  /** Logs the erasure even if it finds nothing, so that the log does not tell whether it did. */
+  readonly isAlwaysLogged?: boolean;
   readonly actor: Actor;
   readonly precondition: Precondition;
 };

@@ -1,5 +1,6 @@
+import type { Objection } from "../../nominations/objection.ts";
 import type { Organisation, Person } from "../../registry/registry.ts";
-import { eraseIfAddress, toErasedAddress } from "../../values/erased.ts";
+import { erasedName, eraseIfAddress, toErasedAddress } from "../../values/erased.ts";
 import { listPhones } from "../../values/typed-text.ts";
 
 export const withoutContactData = ({ formerly, ...person }: Person): Person => ({
@@ -10,6 +11,12 @@ export const withoutContactData = ({ formerly, ...person }: Person): Person => (
   ...(formerly && {
     formerly: formerly.map((facts) => ({ ...facts, name: eraseIfAddress(facts.name) })),
   }),
+});
+
+export const withoutObjector = (objection: Objection): Objection => ({
+  ...objection,
+  name: erasedName,
+  email: toErasedAddress("objector"),
 });
 
 /** Returns the same object if the unit has no phone number of this person. */

@@ -206,7 +206,7 @@ describe("an API key", () => {
   it("is listed in its owner's personal data, without its hash", async () => {
     const deps = await programFixture();
     await deps.makeKey("hoa");
-    const subject = await loadDataSubject(deps, { person: "hoa" });
+    const subject = await loadDataSubject(deps, { person: "hoa" }, signedInAs("admin"));
     expect(buildExport(subject, "vi").apiKeys).toEqual([
       { program: "Kế toán", at: "2022-10-10T03:00:00.000Z", until: "2022-11-09T03:00:00.000Z" },
     ]);

@@ -1,11 +1,12 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as z from "zod";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { indexAddresses } from "#functions/adapters/dynamodb/migrations/index-addresses.ts";
 import { writeWithSeatLog } from "#functions/adapters/dynamodb/seats/dynamo-seat-log.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { saveObjectionAnswer } from "#functions/objections/answer/save-answer.ts";
 import { answerDataRequest } from "#functions/personal-data/answer-data-request.handler.ts";
 import { findOrBuildPerson } from "#functions/registry/people/find-or-build-person.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -138,16 +139,6 @@ describe("export", () => {
     expect(await readTexts({ email, objector: "Lê Dân" })).toEqual(["Còn nợ"]);
   });
 
-  it("names no objector to a collective of the national Alliance, and still erases her", async () => {
-    const nominee = { kind: "collective", name: "Văn phòng", organisationId: "lien-minh-htx-viet-nam" } as const;
-    await deps.nominations.save({ after: aDraft({ id: anId("n", 1), nominee }), events: [] });
-    await storeObjection({ answeredAt: at });
-    expect(parsePage(await post({ who: objector })).text).not.toMatch(/Lê Dân|Còn nợ/u);
-
-    await erase({ email: objector });
-    expect(await readTable()).not.toMatch(/dan@thon1|Lê Dân/u);
-  });
-
   it("leaves no searched address in the administrator's browser", async () => {
     const { html } = parsePage(await post({ who: "" }));
     expect(html).toMatch(/<form method="post"[^>]* autocomplete="off"/u);
@@ -176,7 +167,6 @@ describe("export", () => {
     [{ who: "a@" }, "chưa đúng dạng"],
     [{ who: "Y Hoa" }, "Ghi tên đơn vị"],
     [{ who: "Y Hoa", unit: "Không Có" }, "Không có đơn vị nào"],
-    [{ who: "la@kontum.example" }, "Không có tài khoản hay ý kiến nào mang địa chỉ này"],
     [{ who: "Vô Danh", unit: "Pô Kô" }, "không có ai"],
   ])("explains the search %j", async (fields, error) => {
     const reply = await post(fields);
@@ -348,9 +338,59 @@ describe("erasure", () => {
     expect((await erase({ email: objector })).status).toBe(409);
     await storeObjection({ answeredAt: at });
     expect(await download({ email: objector }, "text")).toContain("Còn nợ lương.");
-    expect((await erase({ email: objector })).status).toBe(303);
-    expect((await erase({ email: objector })).status).toBe(303);
+    const key = { email: objector, objector: "Lê Dân" };
+    expect([(await erase(key)).status, (await erase(key)).status]).toEqual([303, 303]);
     expect(await readTable()).not.toMatch(/dan@thon1|Lê Dân/u);
     expect((await erasures()).map(({ facts }) => facts)).toEqual([{}]);
+  });
+});
+
+describe.each([
+  ["a collective of the national Alliance", { kind: "collective", name: "Văn phòng" }],
+  ["the administrator himself", { kind: "individual", name: "Trần Quản" }],
+] as const)("an objection to %s", (_, named) => {
+  const id = anId("n", 1);
+  const nominee = { ...named, organisationId: "lien-minh-htx-viet-nam" };
+  beforeEach(async () => {
+    await deps.nominations.save({ after: aDraft({ id, nominee, state: "closed" }), events: [] });
+  });
+
+  /** All that the administrator can observe by trying an address. */
+  async function tryAddress(email: string) {
+    const key = { email, objector: "" };
+    const logged = (await erasures()).length;
+    const pages = [await post({ who: email }), await post({ ...key, step: "erase" })];
+    const texts = [...pages.map((page) => parsePage(page).text), await download(key, "json")];
+    return {
+      texts: texts.map((text) => text.replaceAll(email, "")),
+      statuses: [...pages, await erase(key)].map(({ status }) => status),
+      logged: (await erasures()).length - logged,
+    };
+  }
+
+  function answer(using: StoredFixture) {
+    const { person, seats } = signedInAs("desk");
+    const given = { finding: "unfounded", answer: "Đã trả đủ." } as const;
+    return saveObjectionAnswer(using, id, { person, seat: seats[0]! }, { first: 1, last: 1 }, given);
+  }
+
+  it("leaves its address like one that never objected, and is erased all the same", async () => {
+    await storeObjection({ answeredAt: at });
+    const stranger = await tryAddress("la@thon2.example");
+    expect(await tryAddress(objector)).toEqual(stranger);
+    expect(stranger.texts[0]).toContain("Không thấy tài khoản hay ý kiến nào");
+    expect(await readTable()).not.toMatch(/dan@thon1|Lê Dân/u);
+  });
+
+  it("does not show by stopping the erasure while it is open, and is erased with its answer", async () => {
+    await storeObjection({});
+    expect(await tryAddress(objector)).toEqual(await tryAddress("la@thon2.example"));
+    expect(await deps.nominations.listObjections(id)).toMatchObject([{ name: "Lê Dân", email: objector }]);
+
+    // The answer has read the objection just before the erasure.
+    const listObjections = vi.fn(deps.nominations.listObjections).mockResolvedValueOnce([anObjection]);
+    await answer({ ...deps, nominations: { ...deps.nominations, listObjections } });
+    expect(deps.mails.map(({ to }) => to.email)).toEqual([objector]);
+    expect(JSON.stringify(await deps.nominations.listObjections(id))).not.toMatch(/dan@thon1|Lê Dân/u);
   });
 });

@@ -274,12 +274,13 @@ it.each([
   expect(text.includes(objector.name)).toBe(isShown);
 });
 
-it("stops an administrator from erasing the author of an open objection to his own case", async () => {
+it("keeps the author of an open objection to an administrator, though he erases her account", async () => {
   await deps.importRegistryFile(RegistryFile.parse({ people: [{ id: "lo", ...objector }] }));
   await nominate("Trần Quản");
   await object();
   const request = await aRequest("admin", { person: "lo", step: "erase", consent: "yes" });
-  expect((await withoutWrites(deps, () => answerDataRequest(deps, request))).status).toBe(409);
+  expect((await answerDataRequest(deps, request)).status).toBe(303);
+  expect(await deps.nominations.listObjections(id)).toMatchObject([objector]);
 });
 
 it.each([

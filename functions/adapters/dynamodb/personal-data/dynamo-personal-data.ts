@@ -5,9 +5,9 @@ import { MailRecord } from "#schemas/messaging/mail.ts";
 import { Objection, objectionAnswerMailId } from "#schemas/nominations/objection.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { Organisation, Person } from "#schemas/registry/registry.ts";
-import { withoutContactData, withoutPhonesOf } from "#schemas/rules/registry/erase-person.rules.ts";
+import { withoutContactData, withoutObjector, withoutPhonesOf } from "#schemas/rules/registry/erase-person.rules.ts";
 import { withReplacedFacts } from "#schemas/rules/registry/replaced-facts.rules.ts";
-import { erasedName, toErasedAddress } from "#schemas/values/erased.ts";
+import { erasedName } from "#schemas/values/erased.ts";
 import { keys, sha256Hex } from "../keys.ts";
 import { buildObjectionWrite } from "../publications.ts";
 import { buildEditedRowWrites } from "../registry/edited-rows.ts";
@@ -53,17 +53,17 @@ async function listObjections(table: WorkTable, email: string): Promise<Objectio
 
 /** The records by which the person is found come last, so that they are in the deciding transaction. */
 async function buildErasureWrites(table: WorkTable, erasure: Erasure, at: Instant): Promise<TableWrite[]> {
-  const { email, person, objections = [] } = erasure;
+  const { email, person, objections = [], isAlwaysLogged = false } = erasure;
   const sent = (await listObjections(table, email)).filter((objection) => hasAddress(objection, email));
   const own = sent.filter((one) => objections.some((named) => isSameObjection(one, named)));
   const keptMailIds = sent.filter((one) => !own.includes(one)).map(objectionAnswerMailId);
 
   const [copyWrites, objectionWrites, accountWrites] = await Promise.all([
     buildCopyWrites(table, email, person, keptMailIds),
-    buildObjectionWrites(table, own),
+    buildObjectionWrites(table, own, at),
     buildAccountWrites(table, erasure, at),
   ]);
-  if (objectionWrites.length === 0 && accountWrites.length === 0) throw new AlreadyErased();
+  if (!isAlwaysLogged && objectionWrites.length === 0 && accountWrites.length === 0) throw new AlreadyErased();
 
   // An objection's unsent answer is also a copy, and a transaction may write an item only once.
   const writes = [...copyWrites, ...objectionWrites, ...accountWrites];
@@ -78,12 +78,19 @@ function serialiseKey(write: TableWrite): string {
 const isSameObjection = (one: Objection, other: Objection): boolean =>
   one.nominationId === other.nominationId && one.number === other.number;
 
-async function buildObjectionWrites(table: WorkTable, objections: readonly Objection[]): Promise<TableWrite[]> {
+async function buildObjectionWrites(table: WorkTable, objections: readonly Objection[], at: Instant): Promise<TableWrite[]> {
   const answers = await table.getMany(MailRecord, objections.map(objectionAnswerMailId).map(keys.mail));
   return [
     ...answers.map((answer) => buildBlankMailWrite({ ...answer, name: erasedName })),
-    ...objections.map((one) => buildObjectionWrite({ ...one, name: erasedName, email: toErasedAddress("objector") })),
+    ...objections.map((one) => buildObjectorErasureWrite(one, at)),
   ];
+}
+
+/** An open objection keeps its author until she is answered, so that a nominee cannot erase who objected to him. */
+function buildObjectorErasureWrite(objection: Objection, at: Instant): TableWrite {
+  const { nominationId, number, answeredAt, erasureAskedAt = at } = objection;
+  if (answeredAt !== undefined) return buildObjectionWrite(withoutObjector(objection));
+  return { at: keys.objection(nominationId, number), set: { erasureAskedAt }, when: { answeredAt } };
 }
 
 async function buildAccountWrites(
