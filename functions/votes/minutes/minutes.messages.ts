@@ -122,7 +122,10 @@ export const minutesMessages = {
   tied: { again: "Vào vòng hai", last: "Vẫn ngang nhau" },
   rows: (rows: string) => `Đối tượng số ${rows}`,
   inRows: (count: string, rows: string) => `${count} có số thứ tự ${rows} trong bảng kết quả`,
-  named: (count: string, names: string, rows: string) => `${count}: ${names} (số thứ tự ${rows} trong bảng kết quả)`,
+  named: (opening: string, names: string, rows: string) =>
+    `${opening}: ${names} (số thứ tự ${rows} trong bảng kết quả).`,
+  listed: (opening: string) => `${opening} có tên dưới đây, kèm số thứ tự trong bảng kết quả:`,
+  listedWinner: (number: number, name: string, row: number) => `${number}. ${name} (số thứ tự ${pad(row)})`,
   places: (places: number) => `Số cờ còn được đề nghị: ${pad(places)}.`,
   frozenRank:
     " Không ghi thứ hạng của đối tượng đang tạm dừng xét; nếu thứ hạng đó đủ để được chọn thì suất được để lại cho phiên sau.",

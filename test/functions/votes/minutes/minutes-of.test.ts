@@ -187,16 +187,17 @@ describe("the minutes of a council", () => {
   });
 });
 
-it("name an award's winners in the conclusion, unless there are more than thirty", () => {
-  const conclusions = [60, 120].flatMap((nominees) => councilMinutes(15, nominees).result);
-  const winners = conclusions
-    .filter((line) => line.includes("thống nhất"))
-    .map((line) => ({
-      count: Number(/ cho (\d+) /u.exec(line)?.[1]),
-      names: /: (.*) \(số thứ tự/u.exec(line)?.[1]?.split("; ").length,
-    }));
-  expect(new Set(winners.map(({ count }) => count > 30))).toEqual(new Set([false, true]));
-  for (const { count, names } of winners) expect(names).toBe(count > 30 ? undefined : count);
+it.each([12, 400])("name every winner among %i nominees in the conclusion, and nobody else", (nominees) => {
+  const { rounds, result } = councilMinutes(15, nominees);
+  const rows = rounds[0]!.lists.flatMap((list) => list.nominees);
+  const named = result.flatMap((line) => {
+    const names = /^\d+\. (.*) \(số thứ tự \d+\)/u.exec(line)?.[1] ?? /: (.*) \(số thứ tự/u.exec(line)?.[1];
+    return names?.split("; ") ?? [];
+  });
+  const winners = rows.filter(({ outcome }) => outcome === "Được chọn").map(({ name }) => name);
+  expect(winners.length).toBeGreaterThanOrEqual(nominees / 2);
+  expect(named).toEqual(winners);
+  expect(MinutesDocument.shape.result.safeParse(result).error).toBeUndefined();
 });
 
 it("name each nominee once before the conclusion, and number the rows through all awards", () => {
