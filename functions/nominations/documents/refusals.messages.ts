@@ -6,11 +6,9 @@ import type { Language } from "#schemas/primitives.ts";
 /** Why a file was refused, and what the user can do about it. */
 type FileRefusalText = { readonly why: string; readonly next: string };
 type SignatureReason = "changed-after-signing" | "unreadable-signature" | "other-paper";
+type PlacementReason = "too-many-files" | "dossier-full" | "discarded-version";
 type Reasons = Readonly<
-  Record<
-    FileRefusalReason | SignatureReason | "too-many-files" | "dossier-full" | "not-a-scan" | "web-page",
-    FileRefusalText
-  >
+  Record<FileRefusalReason | SignatureReason | PlacementReason | "not-a-scan" | "web-page", FileRefusalText>
 >;
 
 const reasons = defineMessages<Reasons>({
@@ -115,6 +113,10 @@ const reasons = defineMessages<Reasons>({
     "too-many-files": {
       why: `Mục này đã đủ số tệp tối đa (${maxFilesPerDocument} tệp cho một giấy, ${maxEvidenceFiles} tệp minh chứng).`,
       next: "Bỏ bớt một tệp cũ rồi gửi lại tệp này.",
+    },
+    "discarded-version": {
+      why: "Tệp này thuộc một bản đã bị bỏ hoặc thay trước khi tệp tới, nên không trang nào của bản đó được lưu.",
+      next: "Nếu vẫn muốn dùng bản đó, hãy chọn “Thay toàn bộ bằng bản mới” và gửi lại đủ các trang.",
     },
     "dossier-full": {
       why: `Hồ sơ đã đủ ${maxFilesPerDossier} tệp.`,
@@ -222,6 +224,10 @@ const reasons = defineMessages<Reasons>({
     "too-many-files": {
       why: `The file limit has been reached (${maxFilesPerDocument} per document, ${maxEvidenceFiles} for evidence).`,
       next: "Remove an older one, then send this one again.",
+    },
+    "discarded-version": {
+      why: "This file’s version was dropped or replaced before the file arrived, so none of its pages is kept.",
+      next: "If you still want that version, replace the whole document and send all its pages again.",
     },
     "dossier-full": {
       why: `The dossier already has ${maxFilesPerDossier} files.`,

@@ -17,6 +17,7 @@ import { changeSignedMinutes } from "./change-signed-minutes.ts";
 import { addToDecision, addToReplacement } from "./decision-copy.ts";
 import { addToEarlierAward } from "./earlier-award-scan.ts";
 import { addCheckedFile } from "./files.rules.ts";
+import { discardedVersionReason, needsDiscardNotice } from "./pages/batches.rules.ts";
 import { exceededFileLimit } from "./pages/limits.rules.ts";
 import { insertIntoSlot } from "./pages/pages.rules.ts";
 
@@ -133,7 +134,7 @@ async function loadAnswerDestination(
       const isThis = (other: DossierFile) => other.id === file.id;
       const saved = await nominations.changeAnswerFiles(id, question, (files) => {
         const existing = files.find(isThis);
-        return existing ? [existing] : insertIntoSlot(files, enforceFileLimits(file, files, undefined));
+        return existing ? [existing] : insertIntoSlot(files, refuseIfUnfit(file, files, undefined));
       });
       return { outcome: saved.find(isThis)?.state ?? "ignored" };
     },
@@ -149,7 +150,7 @@ function addToDossier(deps: Pick<Deps, "nominations">, file: DossierFile, replac
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
 
-    const toSave = enforceFileLimits(file, files, replaces);
+    const toSave = refuseIfUnfit(file, files, replaces);
     const change = addCheckedFile(nomination, files, toSave, replaces);
     await saveEdit(deps, { before: nomination, ...change });
     return { outcome: toSave.state };
@@ -169,7 +170,7 @@ function addToList(
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
 
-    const toSave = enforceFileLimits(file, files, replaces);
+    const toSave = refuseIfUnfit(file, files, replaces);
     await peopleLists.save(list, insertIntoSlot(files, toSave, replaces));
     return { outcome: toSave.state };
   });
@@ -193,7 +194,7 @@ function addToSubmission(
 
     // Once the submission is sent, its own files do not count towards the limits of the answer's scan.
     const counted = files.filter(({ slot }) => submission.state === "drawn" || slot === file.slot);
-    const toSave = enforceFileLimits(file, counted, replaces);
+    const toSave = refuseIfUnfit(file, counted, replaces);
     await submissions.save(submission, insertIntoSlot(files, toSave, replaces));
     return { outcome: toSave.state };
   });
@@ -208,7 +209,7 @@ function addToMeeting({ sessions }: Pick<Deps, "sessions">, file: DossierFile): 
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
 
-    const toSave = enforceFileLimits(file, files, undefined);
+    const toSave = refuseIfUnfit(file, files, undefined);
     await sessions.saveMeeting(meeting, { files: insertIntoSlot(files, toSave) });
     return { outcome: toSave.state };
   });
@@ -217,18 +218,19 @@ function addToMeeting({ sessions }: Pick<Deps, "sessions">, file: DossierFile): 
 async function addToSignedMinutes(deps: Pick<Deps, "sessions">, file: DossierFile): Promise<FileCheckResult> {
   const isThis = ({ id }: DossierFile) => id === file.id;
   const saved = await changeSignedMinutes(deps, file.nominationId, (files) =>
-    files.some(isThis) ? [] : insertIntoSlot(files, enforceFileLimits(file, files, undefined)),
+    files.some(isThis) ? [] : insertIntoSlot(files, refuseIfUnfit(file, files, undefined)),
   );
   return { outcome: saved.find(isThis)?.state ?? "ignored" };
 }
 
-/** Turns a file that would exceed a limit into a refused file. */
-function enforceFileLimits(
+/** Turns a file that would exceed a limit, or that belongs to a discarded version, into a refused file. */
+function refuseIfUnfit(
   file: DossierFile,
   files: readonly DossierFile[],
   replaces: string | undefined,
 ): DossierFile {
-  const reason = file.state === "accepted" ? exceededFileLimit(files, file, replaces) : undefined;
+  if (file.state === "refused") return file;
+  const reason = needsDiscardNotice(files, file) ? discardedVersionReason : exceededFileLimit(files, file, replaces);
   if (reason === undefined) return file;
   return {
     id: file.id,

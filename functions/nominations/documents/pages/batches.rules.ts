@@ -45,17 +45,37 @@ export const abandonsUpload = ({ batch }: DossierFile, { formId, index }: Batch)
 /** Whether a file came too late to be a page: it is a second copy, or its sender has moved on from it. */
 export function isObsolete(files: readonly DossierFile[], file: DossierFile): boolean {
   const { batch } = file;
-  if (batch?.size === undefined) return false;
+  if (batch?.size === undefined || isDiscardNotice(file)) return false;
 
   const inSlot = files.filter(({ slot }) => slot === file.slot);
-  const wasAbandoned = inSlot.some((other) => abandonsUpload(other, batch) && isEarlier(other, file));
-  if (wasAbandoned || isRepeatedUpload(inSlot, batch)) return true;
-
-  const accepted = inSlot.filter((other) => other.state === "accepted");
-  return file.state === "accepted" && isOfDiscardedVersion(accepted, file);
+  return wasAbandoned(inSlot, file) || isRepeatedUpload(inSlot, batch) || isOfDiscardedVersion(inSlot, file);
 }
 
-function isOfDiscardedVersion(accepted: readonly AcceptedFile[], file: AcceptedFile): boolean {
+/**
+ * Whether a page of a discarded version must be refused instead of dropped, because its sender may take that version
+ * for saved: she retried in another tab. One refusal speaks for its whole batch.
+ */
+export function needsDiscardNotice(files: readonly DossierFile[], file: DossierFile): boolean {
+  const inSlot = files.filter(({ slot }) => slot === file.slot);
+  const hasSentOther = inSlot.some((other) => !isSameBatch(other, file) && wasSentBefore(file, other.batch?.sentAt));
+  const isTold = inSlot.some((other) => isSameBatch(other, file) && isDiscardNotice(other) && !other.removed);
+  if (hasSentOther || isTold || wasAbandoned(inSlot, file)) return false;
+
+  return isOfDiscardedVersion(inSlot, file);
+}
+
+export const discardedVersionReason = "discarded-version";
+
+const isDiscardNotice = (file: DossierFile): boolean =>
+  file.state === "refused" && file.reason === discardedVersionReason;
+
+const wasAbandoned = (inSlot: readonly DossierFile[], file: DossierFile): boolean =>
+  inSlot.some((other) => file.batch !== undefined && abandonsUpload(other, file.batch) && isEarlier(other, file));
+
+function isOfDiscardedVersion(inSlot: readonly DossierFile[], file: DossierFile): boolean {
+  if (file.state === "refused" || file.batch?.size === undefined) return false;
+
+  const accepted = inSlot.filter((other) => other.state === "accepted");
   const siblings = accepted.filter((other) => isSameBatch(other, file));
   if (siblings.some(({ held, removed }) => held && removed)) return true;
   if (siblings.some(({ removed }) => !removed)) return false;

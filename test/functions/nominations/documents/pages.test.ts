@@ -239,6 +239,21 @@ describe("a paper whose upload was cut", () => {
     expect(await names()).toEqual(["1.png", "2.png", "3.png"]);
     expect((await ask("files")).text).not.toContain("new.png");
   });
+
+  it.each([
+    ["the rest", [1, 2]],
+    ["a page that had arrived", [0]],
+  ])("says once that nothing was saved, if %s is sent after she stayed with the old pages", async (_, indexes) => {
+    const { withPages, upload, names, ask } = await setUpDossier();
+    const send = (index: number) => upload(`new-${index}.png`, { suffix: `/replace/all/${index}/of/3/${anId("f", 7)}` });
+    await withPages("1.png");
+    await send(0);
+    await ask("files", { form: { finish: (await ask("files")).hidden("finish"), keep: "old" } });
+
+    for (const index of indexes) await send(index);
+    expect((await ask("files")).text.match(/không trang nào của bản đó được lưu/gu)).toHaveLength(1);
+    expect(await names()).toEqual(["1.png"]);
+  });
 });
 
 describe("a submitted version", () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { parseBasicEdit } from "#functions/nominations/documents/files.rules.ts";
+import { needsDiscardNotice } from "#functions/nominations/documents/pages/batches.rules.ts";
 import { exceededFileLimit, remainingSlotCapacity } from "#functions/nominations/documents/pages/limits.rules.ts";
 import { insertIntoSlot } from "#functions/nominations/documents/pages/pages.rules.ts";
 import { applyChanges, findUnfinishedPaper, pagesOf } from "#functions/nominations/documents/pages/unfinished.rules.ts";
@@ -237,6 +238,14 @@ describe("an unfinished paper", () => {
 });
 
 describe("a late first attempt", () => {
+  it("is refused aloud if it is the last thing sent for a version that another has replaced", () => {
+    const before = withOld();
+    const [first, second] = choose("a", 2, { replaces: "all" });
+    const files = check(before, [first!, ...choose("b", 2, { replaces: "all" })]);
+    expect(needsDiscardNotice(files, second!.file)).toBe(false);
+    expect(needsDiscardNotice(files, sentAgain(second!).file)).toBe(true);
+  });
+
   it("does not bring back a file that was removed or replaced since", () => {
     const before = withOld();
     const [page] = choose("a", 1, { replaces: "all" });
