@@ -14,7 +14,7 @@ export const spreadsheetMessages = defineMessages({
       interrupted:
         "Hệ thống đang bận nên chưa đọc xong. Đây không phải lỗi của tệp. Chờ vài phút rồi gửi lại; bảng rất dài thì có thể chia thành nhiều tệp",
       "not-a-table":
-        "Tệp này không phải bảng tính mà là văn bản, ảnh hoặc trang web. Chép bảng vào Excel, lưu dạng .xlsx, rồi gửi lại",
+        "Không đọc được bảng trong tệp này. Có thể tệp là văn bản, ảnh, trang web, hoặc là CSV lưu bằng bảng mã khác UTF-8. Chép bảng vào Excel, lưu dạng .xlsx, rồi gửi lại",
       damaged: "Tệp này bị hỏng. Mở bằng Excel, lưu lại dạng .xlsx, rồi gửi lại",
     },
     encoding: (row: number) =>
@@ -91,7 +91,7 @@ export const spreadsheetMessages = defineMessages({
       interrupted:
         "The system was too busy to finish reading. This is not a fault of the file. Send it again in a few minutes; a very long table can also be sent in parts",
       "not-a-table":
-        "This is a document, picture or web page, not a spreadsheet. Copy the table into Excel, save it as .xlsx and upload that",
+        "No table can be read from this file. It may be a document, picture or web page, or a CSV file in an encoding other than UTF-8. Copy the table into Excel, save it as .xlsx and upload that",
       damaged: "This file is damaged. Open it in Excel, save it as .xlsx and upload it again",
     },
     encoding: (row) =>

@@ -3,6 +3,7 @@
 import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { describe, expect, it } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
+import { spreadsheetMessages } from "#functions/platform/messages/spreadsheet.messages.ts";
 import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
 import { parseJsonFile } from "#infra/parse-json-file.ts";
 import { aSheet, editPart, uploadTable, writeSheets } from "./upload-table.ts";
@@ -220,6 +221,13 @@ describe("a CSV file", () => {
 
   it("is refused in Windows-1258, with the advice to save it as UTF-8", async () => {
     expect(await read(windows1258)).toMatchObject({ outcome: "encoding", row: 1 });
+  });
+
+  it("is refused in UTF-16 without a byte order mark, with its encoding among the causes", async () => {
+    for (const file of [utf16, Buffer.from(utf16).swap16()])
+      expect(await read(file)).toMatchObject({ outcome: "not-a-table" });
+    expect(spreadsheetMessages.vi.unread["not-a-table"]).toContain("bảng mã");
+    expect(spreadsheetMessages.en.unread["not-a-table"]).toContain("encoding");
   });
 
   const wideHeads = csv([[...heads, "Khen thưởng đã có", "Ghi chú"]]);
