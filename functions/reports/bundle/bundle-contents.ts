@@ -1,4 +1,5 @@
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
+import { loadDrawnContent } from "#functions/nominations/province-submission/draw/load-drawn-content.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "#functions/platform/pure/files/file-name.ts";
@@ -8,11 +9,12 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ProvinceSubmission, SubmissionEntry, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
+import { arrangeAsPrinted } from "./printed-order.rules.ts";
 import { buildScoreWorkbook, withLaterPoints } from "./score-workbook.rules.ts";
 
 export type ContentDeps = Pick<
   Deps,
-  "drawMinutes" | "files" | "hasher" | "makeWorkbook" | "nominations" | "publicUrl" | "registry" | "sessions"
+  "drawMinutes" | "files" | "hasher" | "makeWorkbook" | "nominations" | "publicUrl" | "readDrawnContent" | "registry" | "sessions"
 >;
 
 type BundleFile = { readonly name: string; readonly read: () => Promise<Uint8Array> };
@@ -23,12 +25,12 @@ export type BundleFolder = () => Promise<readonly BundleFile[]>;
 /** Lists a bundle's folders: the submission, the minutes of each vote, and each dossier. */
 export async function listBundleFolders(
   deps: ContentDeps,
-  { entries, issue }: Pick<ProvinceSubmission, "entries" | "issue">,
+  { drawn, entries, issue }: Pick<ProvinceSubmission, "drawn" | "entries" | "issue">,
 ): Promise<BundleFolder[]> {
   const found = await deps.nominations.findMany(entries.flatMap((one) => one.nominationId ?? []));
   const voteIds = new Set(found.flatMap((one) => one.blocResult?.meetingId ?? one.sessionId ?? []));
   const sheets = new Map(found.map(({ id, scoreSheet }) => [id, scoreSheet]));
-  const sections = [...Map.groupBy(entries, ({ award }) => award).values()];
+  const sections = await loadPrintedSections(deps, drawn, entries);
   const papers = [
     ...(issue?.signed ?? []).map((file, index) => stored(deps, `to-trinh-${index + 1}`, file)),
     ...(issue?.minutes ?? []).map((file, index) => stored(deps, `bien-ban/bien-ban-hoi-dong-${index + 1}`, file)),
@@ -40,6 +42,14 @@ export async function listBundleFolders(
       (entry) => () => loadDossier(deps, entry, nameFolder(entry, sections), sheets.get(entry.nominationId ?? "")),
     ),
   ];
+}
+
+/** Only the paper itself says where it printed an entry. */
+async function loadPrintedSections(deps: ContentDeps, drawn: SubmissionFile, entries: readonly SubmissionEntry[]) {
+  const content = await loadDrawnContent(deps, drawn);
+  const sections = "address" in content ? arrangeAsPrinted(entries, content.appendix.sections) : undefined;
+  if (!sections) throw new Altered(`The drawn file ${drawn.key} does not list its submission's entries`);
+  return sections;
 }
 
 /** Numbers a dossier's folder as the submission numbers its row: from 1 in each award's section. */

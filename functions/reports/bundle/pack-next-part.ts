@@ -22,6 +22,7 @@ export const bundleProviders = [
   providers.nominations,
   providers.packFiles,
   providers.publicUrl,
+  providers.readDrawnContent,
   providers.registry,
   providers.sessions,
   providers.submissions,

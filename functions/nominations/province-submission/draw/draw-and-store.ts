@@ -71,7 +71,7 @@ export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<D
   const [unprintable] = findUnprintableTexts(document);
   if (unprintable) return { outcome: "unprintable", ...unprintable };
 
-  // The entries follow the printed order, by which the bundle numbers its folders.
+  // The entries follow the printed order, by which the bundle tells namesakes apart.
   const listed = kind === "decision" ? facts.nominations : sortAsPrinted(facts.nominations);
   const unmarked = buildEntries({ ...input, listed }, facts.organisations);
   const buildContent = (ignored: readonly ProvinceSubmission[]) => {

@@ -2,14 +2,11 @@ import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import { docxReply, pdfReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
-import {
-  getStandingNumber,
-  type ProvinceSubmission,
-  type SubmissionFile,
-} from "#schemas/submissions/province-submission.ts";
+import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import { numberCertificates, renameHolder } from "./commendation-document.rules.ts";
+import { loadDrawnContent } from "./load-drawn-content.ts";
 import { blankLabel, storePaperPdf } from "./store-paper-files.ts";
 import { buildWordPaper } from "./word-paper.rules.ts";
 
@@ -22,7 +19,7 @@ export type RedrawDeps = Pick<
 export async function downloadWordPaper(deps: RedrawDeps, submission: ProvinceSubmission): Promise<Reply> {
   const { id, state, drawn } = submission;
   if (state !== "drawn") throw new NotFound(`Submission ${id} can no longer be edited`);
-  const content = await loadContent(deps, drawn);
+  const content = await loadDrawnContent(deps, drawn);
   if ("holders" in content) throw new Altered(`The paper of submission ${id} holds certificates`);
   return docxReply(await deps.makeDocument(buildWordPaper(submission, content)), drawn.name.replace(/pdf$/u, "docx"));
 }
@@ -35,7 +32,7 @@ export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSub
   const { id, date, certificateSheets } = numbered;
   if (!certificateSheets) return numbered;
 
-  const blank = await loadContent(deps, certificateSheets);
+  const blank = await loadDrawnContent(deps, certificateSheets);
   if (!("holders" in blank)) throw new Altered(`The certificates of submission ${id} hold another paper`);
 
   const bytes = await deps.drawCertificates(numberCertificates(blank, numbered));
@@ -64,7 +61,7 @@ export async function printCertificates(
   const printed = listCertifiedLines(submission, lines, voidedIds).filter((index) => index === (onlyLine ?? index));
   if (!certificateSheets || printed.length === 0) throw new NotFound(`Submission ${id} has no such certificate`);
 
-  const [sheets, decision] = await Promise.all([loadContent(deps, certificateSheets), loadContent(deps, drawn)]);
+  const [sheets, decision] = await Promise.all([loadDrawnContent(deps, certificateSheets), loadDrawnContent(deps, drawn)]);
   if (!("holders" in sheets && "articles" in decision)) throw new Altered(`Submission ${id} holds other papers`);
 
   const rows = decision.appendix?.rows ?? decision.articles[0]?.awardees;
@@ -85,13 +82,4 @@ export async function printCertificates(
     ...(isBorderless ? ["khong-vien"] : []),
   ].join("-");
   return pdfReply(await deps.drawCertificates(content), `${name}.pdf`);
-}
-
-/** The PDF's own content is read, because the registry and the wording may have changed since it was drawn. */
-async function loadContent({ files, readDrawnContent }: RedrawDeps, file: SubmissionFile) {
-  const stored = await files.download(file.key, file.versionId);
-  const isIntact = typeof stored === "object" && (await files.computeHash(file)) === file.sha256;
-  const content = isIntact ? readDrawnContent(stored.bytes) : undefined;
-  if (!content) throw new Altered(`The drawn file ${file.key} cannot be read`);
-  return content;
 }

@@ -128,13 +128,17 @@ describe("a proposal's bundle", () => {
 
     const { sections } = ((await readDrawn(id)) as SubmissionDocument).appendix;
     expect(sections.map(({ rows }) => rows.map(({ name }) => name))).toEqual([["Lê An", "Lê Chín"], ["Lê Ba"]]);
-    const folders = await listBundleFolders(deps, await find(id));
-    const files = (await Promise.all(folders.map((load) => load()))).flat();
-    expect(files.map(({ name }) => name.replace(/\/[^/]+$/u, ""))).toEqual([
-      "ho-so/muc-1/001-le-an",
-      "ho-so/muc-1/002-le-chin",
-      "ho-so/muc-2/001-le-ba",
-    ]);
+    const paper = await find(id);
+    // Before format 20, the entries were stored in the order in which they were ticked.
+    for (const entries of [paper.entries, paper.entries.toReversed()]) {
+      const folders = await listBundleFolders(deps, { ...paper, entries });
+      const files = (await Promise.all(folders.map((load) => load()))).flat();
+      expect(files.map(({ name }) => name.replace(/\/[^/]+$/u, "")).toSorted()).toEqual([
+        "ho-so/muc-1/001-le-an",
+        "ho-so/muc-1/002-le-chin",
+        "ho-so/muc-2/001-le-ba",
+      ]);
+    }
   });
 
   it("follows a bloc's ranks before the names", () => {

@@ -28,9 +28,13 @@ afterAll(() => deps.close());
 
 const loadDestination = () => loadUploadDestination(deps, { nominationId: deps.sessionId, slot: "minutes" });
 
+const drawn = anAcceptedFile(anId("n", 1), "submission-letter");
+
 async function listFiles() {
   const entries = nominees.map((unit) => ({ nominationId: anId("n", unit), name: "" }));
-  const folders = await listBundleFolders(deps, { entries });
+  const paper = { address: "", appendix: { sections: [{ rows: entries }] } };
+  const store = { download: () => ({ bytes: Uint8Array.of() }), computeHash: () => drawn.sha256 };
+  const folders = await listBundleFolders({ ...deps, files: store, readDrawnContent: () => paper } as never, { drawn, entries });
   return (await Promise.all(folders.map((load) => load()))).flat();
 }
 
