@@ -146,18 +146,18 @@ async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataS
   };
 }
 
-async function loadSentObjections(
-  deps: DataSubjectDeps,
-  email: string,
-  viewer: Viewer,
-): Promise<SentObjections> {
+async function loadSentObjections(deps: DataSubjectDeps, email: string, viewer: Viewer): Promise<SentObjections> {
   const sent = await deps.personalData.listObjections(email);
   const judge = await loadJudge(deps, viewer);
   const objected = await deps.nominations.findMany(sent.map(({ nominationId }) => nominationId));
   const ownIds = objected.flatMap((one) => (isOwnDeskCase(one, judge) ? one.id : []));
   const unnamedIds = objected.filter(hidesObjectors).map(({ id }) => id);
 
-  const { named = [], ownCase = [], unnamed = [] } = Object.groupBy(sent, ({ nominationId }) => {
+  const {
+    named = [],
+    ownCase = [],
+    unnamed = [],
+  } = Object.groupBy(sent, ({ nominationId }) => {
     if (unnamedIds.includes(nominationId)) return "unnamed";
     return ownIds.includes(nominationId) ? "ownCase" : "named";
   });

@@ -116,7 +116,7 @@ const reasons = defineMessages<Reasons>({
     },
     "discarded-version": {
       why: "Tệp này thuộc một bản đã bị bỏ hoặc thay trước khi tệp tới, nên không trang nào của bản đó được lưu.",
-      next: "Nếu vẫn muốn dùng bản đó, hãy chọn “Thay toàn bộ bằng bản mới” và gửi lại đủ các trang.",
+      next: "Nếu vẫn muốn dùng bản đó, hãy thay giấy này lần nữa và gửi lại đủ các trang.",
     },
     "dossier-full": {
       why: `Hồ sơ đã đủ ${maxFilesPerDossier} tệp.`,
@@ -227,7 +227,7 @@ const reasons = defineMessages<Reasons>({
     },
     "discarded-version": {
       why: "This file’s version was dropped or replaced before the file arrived, so none of its pages is kept.",
-      next: "If you still want that version, replace the whole document and send all its pages again.",
+      next: "If you still want that version, replace the document again and send all its pages.",
     },
     "dossier-full": {
       why: `The dossier already has ${maxFilesPerDossier} files.`,

@@ -224,11 +224,7 @@ async function addToSignedMinutes(deps: Pick<Deps, "sessions">, file: DossierFil
 }
 
 /** Turns a file that would exceed a limit, or that belongs to a discarded version, into a refused file. */
-function refuseIfUnfit(
-  file: DossierFile,
-  files: readonly DossierFile[],
-  replaces: string | undefined,
-): DossierFile {
+function refuseIfUnfit(file: DossierFile, files: readonly DossierFile[], replaces: string | undefined): DossierFile {
   if (file.state === "refused") return file;
   const reason = needsDiscardNotice(files, file) ? discardedVersionReason : exceededFileLimit(files, file, replaces);
   if (reason === undefined) return file;

@@ -14,7 +14,15 @@ import { buildScoreWorkbook, withLaterPoints } from "./score-workbook.rules.ts";
 
 export type ContentDeps = Pick<
   Deps,
-  "drawMinutes" | "files" | "hasher" | "makeWorkbook" | "nominations" | "publicUrl" | "readDrawnContent" | "registry" | "sessions"
+  | "drawMinutes"
+  | "files"
+  | "hasher"
+  | "makeWorkbook"
+  | "nominations"
+  | "publicUrl"
+  | "readDrawnContent"
+  | "registry"
+  | "sessions"
 >;
 
 type BundleFile = { readonly name: string; readonly read: () => Promise<Uint8Array> };

@@ -78,7 +78,11 @@ function serialiseKey(write: TableWrite): string {
 const isSameObjection = (one: Objection, other: Objection): boolean =>
   one.nominationId === other.nominationId && one.number === other.number;
 
-async function buildObjectionWrites(table: WorkTable, objections: readonly Objection[], at: Instant): Promise<TableWrite[]> {
+async function buildObjectionWrites(
+  table: WorkTable,
+  objections: readonly Objection[],
+  at: Instant,
+): Promise<TableWrite[]> {
   const answers = await table.getMany(MailRecord, objections.map(objectionAnswerMailId).map(keys.mail));
   return [
     ...answers.map((answer) => buildBlankMailWrite({ ...answer, name: erasedName })),

@@ -61,7 +61,10 @@ export async function printCertificates(
   const printed = listCertifiedLines(submission, lines, voidedIds).filter((index) => index === (onlyLine ?? index));
   if (!certificateSheets || printed.length === 0) throw new NotFound(`Submission ${id} has no such certificate`);
 
-  const [sheets, decision] = await Promise.all([loadDrawnContent(deps, certificateSheets), loadDrawnContent(deps, drawn)]);
+  const [sheets, decision] = await Promise.all([
+    loadDrawnContent(deps, certificateSheets),
+    loadDrawnContent(deps, drawn),
+  ]);
   if (!("holders" in sheets && "articles" in decision)) throw new Altered(`Submission ${id} holds other papers`);
 
   const rows = decision.appendix?.rows ?? decision.articles[0]?.awardees;

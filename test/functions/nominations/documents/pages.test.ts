@@ -245,7 +245,8 @@ describe("a paper whose upload was cut", () => {
     ["a page that had arrived", [0]],
   ])("says once that nothing was saved, if %s is sent after she stayed with the old pages", async (_, indexes) => {
     const { withPages, upload, names, ask } = await setUpDossier();
-    const send = (index: number) => upload(`new-${index}.png`, { suffix: `/replace/all/${index}/of/3/${anId("f", 7)}` });
+    const send = (index: number) =>
+      upload(`new-${index}.png`, { suffix: `/replace/all/${index}/of/3/${anId("f", 7)}` });
     await withPages("1.png");
     await send(0);
     await ask("files", { form: { finish: (await ask("files")).hidden("finish"), keep: "old" } });

@@ -34,7 +34,10 @@ async function listFiles() {
   const entries = nominees.map((unit) => ({ nominationId: anId("n", unit), name: "" }));
   const paper = { address: "", appendix: { sections: [{ rows: entries }] } };
   const store = { download: () => ({ bytes: Uint8Array.of() }), computeHash: () => drawn.sha256 };
-  const folders = await listBundleFolders({ ...deps, files: store, readDrawnContent: () => paper } as never, { drawn, entries });
+  const folders = await listBundleFolders({ ...deps, files: store, readDrawnContent: () => paper } as never, {
+    drawn,
+    entries,
+  });
   return (await Promise.all(folders.map((load) => load()))).flat();
 }
 
