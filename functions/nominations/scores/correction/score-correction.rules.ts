@@ -39,7 +39,7 @@ export function findScoreLock(
   return scoreSheet ? "scale" : undefined;
 }
 
-/** Whoever wrote a dossier for its unit may not appraise it, and so does not change its score. */
+/** The writer of a dossier may not appraise it, so she may not change its score either. */
 const isWriter = ({ writing }: ListedNomination, person: Person): boolean => writing?.personId === person.id;
 
 /** Returns the seat in which a person may correct a score, unless the dossier is her own case. */
