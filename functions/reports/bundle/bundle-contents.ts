@@ -55,9 +55,8 @@ export async function listBundleFolders(
 /** Only the paper itself says where it printed an entry. */
 async function loadPrintedSections(deps: ContentDeps, drawn: SubmissionFile, entries: readonly SubmissionEntry[]) {
   const content = await loadDrawnContent(deps, drawn);
-  const sections = "address" in content ? arrangeAsPrinted(entries, content.appendix.sections) : undefined;
-  if (!sections) throw new Altered(`The drawn file ${drawn.key} does not list its submission's entries`);
-  return sections;
+  if (!("address" in content)) throw new Altered(`The drawn file ${drawn.key} is not a proposal`);
+  return arrangeAsPrinted(entries, content.appendix.sections);
 }
 
 /** Numbers a dossier's folder as the submission numbers its row: from 1 in each award's section. */

@@ -5,23 +5,23 @@ type PrintedSection = { readonly rows: readonly { readonly name: string }[] };
 
 /**
  * Arranges a proposal's entries as its paper prints them, one section for each award. Entries that print alike keep
- * their stored order, as they did when the paper was drawn. Returns undefined if the paper lists other names.
+ * their stored order. So does an award whose names the paper words differently, as one of data format 9 may.
  */
 export function arrangeAsPrinted(
   entries: readonly SubmissionEntry[],
   sections: readonly PrintedSection[],
-): SubmissionEntry[][] | undefined {
+): SubmissionEntry[][] {
   const unplaced = [...Map.groupBy(entries, ({ award }) => award).values()];
   const arranged = [];
   for (const section of sections) {
     const attempts = unplaced.map((ofAward) => arrangeSection(ofAward, section));
     const match = attempts.find((attempt) => attempt !== undefined);
-    if (!match) return undefined;
+    if (!match) continue;
 
     unplaced.splice(attempts.indexOf(match), 1);
     arranged.push(match);
   }
-  return unplaced.length === 0 ? arranged : undefined;
+  return [...arranged, ...unplaced];
 }
 
 function arrangeSection(entries: readonly SubmissionEntry[], { rows }: PrintedSection): SubmissionEntry[] | undefined {

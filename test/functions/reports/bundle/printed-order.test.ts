@@ -12,13 +12,12 @@ const arrange = (...sections: string[][]) =>
   arrangeAsPrinted(
     entries,
     sections.map((names) => ({ rows: names.map((name) => ({ name })) })),
-  )?.map((section) => section.map((entry) => (entries as readonly object[]).indexOf(entry)));
+  ).map((section) => section.map((entry) => (entries as readonly object[]).indexOf(entry)));
 
 it("gives namesakes, and a person with two awards, a row each, with or without a form of address", () => {
   expect(arrange(["Bà Lê An", "Lê Ba", "Ông Lê Ba"], ["Lê Ba"])).toEqual([[2, 1, 3], [0]]);
 });
 
-it("arranges nothing if the paper lists other names, or fewer", () => {
-  expect(arrange(["Lê An", "Lê Ba", "Lê Chín"], ["Lê Ba"])).toBeUndefined();
-  expect(arrange(["Lê Ba"])).toBeUndefined();
+it("keeps the stored order of an award whose names the paper words differently", () => {
+  expect(arrange(["Lê An", "Lê Ba", "Lê Ba, Giám đốc"], ["Lê Ba"])).toEqual([[0], [1, 2, 3]]);
 });
