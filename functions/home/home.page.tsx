@@ -11,7 +11,7 @@ import { rowMessages } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { type TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
-import type { Instant } from "#schemas/primitives.ts";
+import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
 import { taskMessages } from "./home.messages.ts";
@@ -26,6 +26,7 @@ export type HomeView = {
   readonly caption: string;
   readonly rows: readonly TaskRow[];
   readonly areRowsCut: boolean;
+  readonly hasUnreadEarlierAwards: boolean;
   readonly awards: readonly ListedNomination[];
   readonly areAwardsCut: boolean;
   readonly sent: readonly SentRow[];
@@ -51,8 +52,7 @@ export function TasksPage(props: Props) {
   const { language } = usePageContext();
   const { viewer, rows, awards, now, said, linkPath = "" } = props;
   const messages = taskMessages[language];
-  const title =
-    rows.length === 0 && props.areRowsCut ? messages.onlyUnlisted : rowMessages[language].count(rows.length);
+  const title = chooseTitle(props, language);
   const standsInUntil = viewer.seats.find(({ isStandIn }) => isStandIn)?.until;
 
   const isFirst = awards.length > 0 && rows.length === 0;
@@ -85,12 +85,24 @@ export function TasksPage(props: Props) {
           {messages.rowsCut} <a href={routes.desk()}>{messages.sentMore}</a>
         </p>
       )}
+      {props.hasUnreadEarlierAwards && (
+        <p>
+          {messages.earlierAwardsCut} <a href={routes.earlierAwards()}>{messages.seeEarlierAwards}</a>
+        </p>
+      )}
       {props.children}
       {!isFirst && panel}
       <PastWork {...props} />
       <FurtherLinks {...props} />
     </Layout>
   );
+}
+
+/** The title says that nothing waits only if every list was read to its end. */
+function chooseTitle({ rows, areRowsCut, hasUnreadEarlierAwards }: HomeView, language: Language): string {
+  if (rows.length === 0 && areRowsCut) return taskMessages[language].onlyUnlisted;
+  if (rows.length === 0 && hasUnreadEarlierAwards) return taskMessages[language].mayHaveTasks;
+  return rowMessages[language].count(rows.length);
 }
 
 /** Renders what the person's province has awarded, and what they have sent or signed. */

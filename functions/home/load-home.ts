@@ -36,7 +36,7 @@ export async function loadHome(
   query: URLSearchParams,
 ): Promise<HomeView> {
   const now = deps.clock.now();
-  const [{ rows, areRowsCut, sent, owned, organisations }, signed, opened] = await Promise.all([
+  const [{ rows, areRowsCut, hasUnreadEarlierAwards, sent, owned, organisations }, signed, opened] = await Promise.all([
     loadTasks(deps, viewer),
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : { items: [], isCut: false },
     findViewerSeat(viewer, ["cluster-voter"]) ? loadOpenedSessions(deps, viewer) : [],
@@ -52,6 +52,7 @@ export async function loadHome(
     caption: [...new Set(organisations.map((one) => nameOffice(one, { ownAlliance })))].join(", "),
     rows: listLateDossiersOnce(rows, now),
     areRowsCut,
+    hasUnreadEarlierAwards,
     awards,
     areAwardsCut: owned.hasMore,
     isSentCut: new Set(others.map(({ id }) => id)).size > maxSentRows,

@@ -8,6 +8,7 @@ import { listConflictingDecisionIds } from "#functions/who-may-act/signer-confli
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { routes } from "#schemas/routes/routes.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { isGuardedSeat } from "#schemas/rules/registry/seat-log.rules.ts";
@@ -26,6 +27,8 @@ export type TaskOverview = {
   readonly rows: readonly TaskRow[];
   /** Whether further votes or decisions wait, which have no row. */
   readonly areRowsCut: boolean;
+  /** Whether earlier awards may wait for the person in the unread part of their queue, and no row leads there. */
+  readonly hasUnreadEarlierAwards: boolean;
   readonly sent: readonly ListedNomination[];
   /** The latest nominations of the person's own units. */
   readonly owned: { readonly items: readonly ListedNomination[]; readonly hasMore: boolean };
@@ -56,7 +59,8 @@ export async function loadTasks(
 
   const sent = selectSent(viewer, lists, appraised, tasks);
   const rows = await buildRows(deps, viewer, lists, tasks, now);
-  return { rows, areRowsCut: lists.hasUnreadGroups, sent, owned: lists.owned, organisations };
+  const hasUnreadEarlierAwards = lists.earlierAwards.hasMore && !rows.some(({ href }) => href === routes.earlierAwards());
+  return { rows, areRowsCut: lists.hasUnreadGroups, hasUnreadEarlierAwards, sent, owned: lists.owned, organisations };
 }
 
 /** Loads the ids of the late decisions for which an administrator need not find a stand-in, because one serves or is proposed. */
