@@ -79,7 +79,7 @@ it("leads to every unfinished decision, for the chairman and the desk", async ()
     await readToEnd({ show: showPendingSignatures, viewer: chairman, parameter: "after", item }),
     await readToEnd({ show: listDecisions, viewer: desk, parameter: "waiting", item }),
     await readToEnd({ show: showDesk, viewer: desk, parameter: "decisions", item }),
-  ]).toEqual([3, 2, 3].map((pages) => ({ pages, items: 55 })));
+  ]).toEqual([3, 3, 3].map((pages) => ({ pages, items: 55 })));
 
   const form = new URLSearchParams({ decision: anId("d", 154) });
   const resend = await showPendingSignatures(deps, aSignedInRequest(chairman, { method: "POST", form }));

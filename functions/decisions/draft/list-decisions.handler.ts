@@ -20,7 +20,8 @@ type ListRequest = Pick<SignedInRequest, "pageContext" | "viewer" | "query">;
 
 /** Limits on what one page loads. */
 const seasonsPerPage = 3;
-const decisionsPerPage = 50;
+/** A decision is read with all its awardees, and the nominations that await one take most of the budget. */
+const decisionsPerPage = 20;
 
 const dependencies = [
   providers.clock,
