@@ -37,6 +37,8 @@ export type DecisionStore = {
   readonly listAwardRows: (year: number) => Promise<PastAward[]>;
   /** Lists those of one award. */
   readonly listRowsOfAward: (year: number, award: string) => Promise<PastAward[]>;
+  /** Counts them. Undefined if there are more than `limit`. */
+  readonly countRowsOfAward: (year: number, award: string, limit: number) => Lagging<number | undefined>;
   /** Returns the decision id for each of these numbers of a year; undefined marks a gap. */
   readonly listIdsByNumber: (year: number, numbers: readonly DecisionNumber[]) => Promise<readonly (Id | undefined)[]>;
   /** Whether the desk has ever entered this number, even for a decision that has since given it up. */

@@ -46,6 +46,12 @@ const seasonQuery = (seasonId: string) => ({
   newestFirst: true,
 });
 
+const awardQuery = (year: number, award: string) => ({
+  index: "byPlace" as const,
+  partition: indexPartitions.placeOfAwards(year),
+  prefix: `${award}#`,
+});
+
 /** Builds the writes for a decision: its item, its audit heads, and the lookup item for its file hash. */
 export const buildDecisionWrites = (decision: Decision): TableWrite[] => [
   buildDecisionPut(decision),
@@ -227,12 +233,8 @@ export function dynamoDecisions(table: WorkTable, clock: Clock): DecisionStore {
         index: "byPlace",
         partition: indexPartitions.placeOfAwards(year),
       }),
-    listRowsOfAward: (year, award) =>
-      table.queryTracked(PastAward, {
-        index: "byPlace",
-        partition: indexPartitions.placeOfAwards(year),
-        prefix: `${award}#`,
-      }),
+    listRowsOfAward: (year, award) => table.queryTracked(PastAward, awardQuery(year, award)),
+    countRowsOfAward: (year, award, limit) => table.countLagging({ ...awardQuery(year, award), limit }),
     listSummaries: (seasonId) =>
       table.queryTracked(DecisionReference, {
         ...seasonQuery(seasonId),

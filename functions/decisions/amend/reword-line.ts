@@ -10,6 +10,7 @@ import type { Awardee } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { withOnlyAwardees } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { hasNamesake } from "../document/has-namesake.ts";
 import { loadCurrentText } from "../document/load-draft.ts";
 import { previewLine, quoteLine } from "../document/reworded-line.rules.ts";
@@ -69,7 +70,7 @@ async function serveWordingForm(deps: RewordDeps, request: AuthorisedRequest<{ i
 async function loadLine(deps: RewordDeps, { params, query }: AuthorisedRequest<{ id: string }>) {
   const decision = await loadDecision(deps, params.id);
   const awardee = findAwardee(decision, query.get("nomination"));
-  const { decision: current, lines, units } = await loadCurrentText(deps, decision);
+  const { decision: current, lines, units } = await loadCurrentText(deps, withOnlyAwardees(decision, [awardee]));
   const unit = units.find(({ id }) => id === awardee.nominee.organisationId);
   const printed = lines.find(({ nominationId }) => nominationId === awardee.nominationId)?.line;
   if (!unit || !printed) throw new NotFound(`The unit of nomination ${awardee.nominationId} was not found`);

@@ -23,11 +23,14 @@ export const grantsAwards = (decision: Decision): decision is NumberedDecision =
 export const statesPrize = (decision: Decision): boolean =>
   !decision.amends && decision.awardees.some((awardee) => findPrizeDong(decision, awardee) !== undefined);
 
-/** States the sum to pay. If a prize is unconfirmed, it says so instead of stating too little. */
+/**
+ * States the sum to pay. If a prize is unconfirmed, it says so instead of stating too little. Without `deductions`, it
+ * states the sum before them.
+ */
 export function describePrizeTotal(
   decision: Decision,
   awardees: readonly Awardee[],
-  deductions: PrizeDeductions,
+  deductions: PrizeDeductions | undefined,
   language: Language,
 ): string {
   const messages = awardeeMessages[language];
@@ -38,6 +41,7 @@ export function describePrizeTotal(
     findPrizeDong(decision, one) === undefined && !unpaidKinds.includes(one.nominee.kind);
   if (awardees.some(isUnconfirmed)) return messages.unconfirmed;
   if (prizes.length === 0 && awardees.length > 0) return messages.noPrize;
+  if (!deductions) return `${messages.amount(sum(prizes))} (${messages.beforeDeductions})`;
 
   const deductedDong = sum(awardees.map(({ nominationId }) => deductions.get(nominationId)?.dong ?? 0));
   const amount = messages.amount(sum(prizes) - deductedDong);

@@ -6,6 +6,7 @@ import type { Id } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { lineageNames, organisationLineage, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { sum } from "#schemas/values/sum.ts";
 import { grantsAwards, statesPrize } from "./awardees.rules.ts";
 import {
   findPrizeDeduction,
@@ -20,13 +21,45 @@ type DeductionDeps = Pick<Deps, "decisions" | "registry">;
 /** A unit's history takes one request. For more units, the year's holders of each title are cheaper to read. */
 const maxUnitHistories = 5;
 
+/** How many units and holders of titles a page may read for the deductions. */
+const maxItemsPerPage = 250;
+
+/** Loads the deductions for an issued decision's page. Undefined if they would exceed its budget. */
+export async function loadDeductionsWithinBudget(
+  deps: DeductionDeps,
+  decision: Decision,
+): Promise<PrizeDeductions | undefined> {
+  if (!grantsAwards(decision) || !mayDeduct(decision)) return new Map();
+  return (await fitsPage(deps, decision)) ? loadPrizeDeductions(deps, decision) : undefined;
+}
+
+async function fitsPage({ decisions }: DeductionDeps, { awardees, year }: Decision): Promise<boolean> {
+  const unitCount = listUnitIds(awardees).length;
+  if (unitCount <= maxUnitHistories) return true;
+  if (unitCount >= maxItemsPerPage) return false;
+
+  const room = maxItemsPerPage - unitCount;
+  const counts = await mapInBatches(listRivalTitles(awardees), (title) =>
+    decisions.countRowsOfAward(year, title, room),
+  );
+  return sum(counts.map((count) => count ?? Infinity)) <= room;
+}
+
+function mayDeduct(decision: Decision): boolean {
+  return isTitleOfOneYear(decision.award) && statesPrize(decision);
+}
+
+function listUnitIds(awardees: readonly Awardee[]): string[] {
+  return [...new Set(awardees.map(({ nominee }) => nominee.organisationId))];
+}
+
 /** Loads what earlier lists pay to these awardees of a decision for their other titles of its year. */
 export async function loadPrizeDeductions(
   deps: DeductionDeps,
   decision: Decision,
   awardees: readonly Awardee[] = decision.awardees,
 ): Promise<PrizeDeductions> {
-  if (!isTitleOfOneYear(decision.award) || !statesPrize(decision)) return new Map();
+  if (!mayDeduct(decision)) return new Map();
 
   const histories = await loadHistories(deps, decision, awardees);
   const rivalIdsOf = ({ nominationId }: Awardee) => listRivalDecisionIds(decision, histories.get(nominationId) ?? []);
@@ -48,7 +81,7 @@ async function loadHistories(
   decision: Decision,
   awardees: readonly Awardee[],
 ): Promise<ReadonlyMap<Id, readonly PastAward[]>> {
-  const units = await loadLineages(deps, [...new Set(awardees.map(({ nominee }) => nominee.organisationId))]);
+  const units = await loadLineages(deps, listUnitIds(awardees));
   const rows =
     units.size <= maxUnitHistories
       ? await mapInBatches([...units.keys()], (id) => deps.registry.listPastAwards(id))

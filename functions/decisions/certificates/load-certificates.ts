@@ -24,9 +24,10 @@ export async function loadCertificates(
   const decision = decisionId === undefined ? undefined : await decisions.find(decisionId);
   if (!decision) return undefined;
 
+  const holders = decision.awardees.filter(({ nominationId }) => only?.includes(nominationId) ?? true);
   const [season, organisations, paper] = await Promise.all([
     registry.findSeason(decision.seasonId),
-    registry.findOrganisations(decision.awardees.map(({ nominee }) => nominee.organisationId)),
+    registry.findOrganisations(holders.map(({ nominee }) => nominee.organisationId)),
     decision.file && readSignedDocument?.(decision.file),
   ]);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);

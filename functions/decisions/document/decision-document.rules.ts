@@ -31,7 +31,7 @@ export type DecisionFacts = {
 };
 
 /** Longer lists of awardees go into an appendix. */
-const maxInlineAwardees = 6;
+export const maxInlineAwardees = 6;
 
 /**
  * Builds the content of a decision document. A draft has no number, date or verification data. An amending decision has

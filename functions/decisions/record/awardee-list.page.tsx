@@ -4,7 +4,9 @@ import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { NameList, NameRow } from "#functions/platform/components/name-list.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import type { Decision } from "#schemas/decision.ts";
+import { Pager } from "#functions/platform/numbered-pages/pager.page.tsx";
+import type { ListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -19,20 +21,33 @@ export type FollowingAmendment = RelatedDecision & { readonly id: string };
 type Props = {
   readonly decision: Decision;
   readonly lines: readonly CurrentAwardeeLine[];
+  readonly page: ListPage<Awardee>;
   readonly allianceIds: readonly string[];
   readonly followedBy?: readonly FollowingAmendment[] | undefined;
 };
 
-/** A decision's awardees as it prints them. Each row of a draft has a menu to correct its wording. */
-export function AwardeeList({ decision, lines, allianceIds, followedBy }: Props) {
+const listId = "awardees";
+
+/** One page of a decision's awardees as it prints them. Each row of a draft has a menu to correct its wording. */
+export function AwardeeList({ decision, lines, page, allianceIds, followedBy }: Props) {
   const { language } = usePageContext();
+  const messages = decisionDetailMessages[language];
   const { awardees } = decision;
-  const rows = lines.map((line, index) => ({ ...line, number: index + 1, province: awardees[index]?.province ?? "" }));
+
+  const shownIds = new Set(page.items.map(({ nominationId }) => nominationId));
+  const linesById = new Map(lines.map((line) => [line.nominationId, line]));
+  const rows = awardees.flatMap(({ nominationId, province }, index) => {
+    const line = linesById.get(nominationId);
+    return line && shownIds.has(nominationId) ? [{ ...line, number: index + 1, province }] : [];
+  });
+  const range = messages.listRange(rows[0]?.number ?? 0, rows.at(-1)?.number ?? 0);
+
   return (
-    <div class="card listing">
-      <h2>{decisionDetailMessages[language].listTitle(formatAwardeeCount(awardees, language) || "0")}</h2>
+    <div class="card listing" id={listId}>
+      <h2>{messages.listTitle(formatAwardeeCount(awardees, language) || "0")}</h2>
       <FoldedList
         items={rows}
+        title={page.count > 1 ? range : undefined}
         groupBy={({ province }) => province}
         isException={({ revokedBy }) => revokedBy !== undefined}
         render={(part) => (
@@ -43,11 +58,12 @@ export function AwardeeList({ decision, lines, allianceIds, followedBy }: Props)
           </NameList>
         )}
       />
+      <Pager page={page} fragment={listId} />
     </div>
   );
 }
 
-type RowProps = CurrentAwardeeLine & Omit<Props, "lines"> & { readonly number: number };
+type RowProps = CurrentAwardeeLine & Omit<Props, "lines" | "page"> & { readonly number: number };
 
 function AwardeeRow({ decision, allianceIds, followedBy, nominationId, line, revokedBy, number }: RowProps) {
   const { language } = usePageContext();

@@ -14,7 +14,7 @@ import { decisionDetailMessages } from "./decision.messages.ts";
 type Props = {
   readonly decision: Decision;
   readonly salary: BaseSalary | undefined;
-  readonly deductions: PrizeDeductions;
+  readonly deductions: PrizeDeductions | undefined;
 };
 
 /** An amendment's grounds, or the prize money that a decision grants. */

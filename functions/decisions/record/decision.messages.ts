@@ -18,6 +18,7 @@ export const decisionDetailMessages = defineMessages({
     check: "Trang kiểm tra công khai",
     file: "Mở quyết định (PDF)",
     listTitle: (count: string) => `Danh sách: ${count}`,
+    listRange: (first: number, last: number) => `Từ số ${first} đến số ${last}`,
     revokedIn: (number: string) => `Đã bị thu hồi theo Quyết định số ${number}`,
     standings: {
       "in-force": "Còn hiệu lực",
@@ -162,6 +163,7 @@ export const decisionDetailMessages = defineMessages({
     check: "Public verification page",
     file: "Open the decision (PDF)",
     listTitle: (count: string) => `List: ${count}`,
+    listRange: (first, last) => `Numbers ${first} to ${last}`,
     revokedIn: (number: string) => `Revoked by decision ${number}`,
     standings: {
       "in-force": "In force",

@@ -9,7 +9,8 @@ import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rul
 import { unsentMessages } from "#functions/platform/mails/unsent.messages.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { ListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
@@ -56,13 +57,15 @@ type DecisionView = {
   readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
   readonly salary: BaseSalary | undefined;
-  readonly deductions: PrizeDeductions;
+  readonly deductions: PrizeDeductions | undefined;
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
   readonly replacement?: ReplacementProgress | undefined;
   readonly subject: string;
   readonly season: string;
+  /** It has at least the lines of `awardeePage`. */
   readonly lines: readonly CurrentAwardeeLine[];
+  readonly awardeePage: ListPage<Awardee>;
   /** Of an issued amendment: the later ones that concern its awardees. */
   readonly followedBy: readonly FollowingAmendment[];
   /** The provincial alliances among the awardees' units. */
@@ -144,7 +147,7 @@ function Draft(view: DecisionView) {
         />
       )}
       <div>
-        <AwardeeList decision={decision} lines={lines} allianceIds={view.allianceIds} />
+        <AwardeeList decision={decision} lines={lines} page={view.awardeePage} allianceIds={view.allianceIds} />
         <DecisionHistory decision={decision} replacement={replacement} />
       </div>
     </div>
@@ -195,11 +198,17 @@ function IssuedDecision(view: DecisionView) {
       </div>
       {paper && (
         <div class="miniature">
-          <DecisionText paper={paper} withoutAppendix />
+          <DecisionText paper={paper} />
         </div>
       )}
       <div>
-        <AwardeeList decision={decision} lines={lines} allianceIds={allianceIds} followedBy={view.followedBy} />
+        <AwardeeList
+          decision={decision}
+          lines={lines}
+          page={view.awardeePage}
+          allianceIds={allianceIds}
+          followedBy={view.followedBy}
+        />
         <DecisionHistory decision={decision} replacement={replacement} />
         <AmendingActions decision={decision} />
       </div>

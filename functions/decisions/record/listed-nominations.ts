@@ -11,6 +11,7 @@ import type { Id, Instant } from "#schemas/primitives.ts";
 import { blocksDecision, findBlock } from "#schemas/rules/blocks.rules.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { isUnsigned } from "../external/signing.rules.ts";
 
 /** A nomination event caused by a decision. `facts.decision` holds the decision's id. */
 type DecisionEvent = EventContent<"decision-drafted" | "signed" | "decided" | "amended" | "revoked"> & { actor: Actor };
@@ -75,7 +76,7 @@ export async function hasBlockedAwardee(
   { nominations }: Pick<Deps, "nominations">,
   decision: Decision,
 ): Promise<boolean> {
-  if (decision.amends) return false;
+  if (decision.amends || !isUnsigned(decision)) return false;
   const found = await nominations.findMany(decision.awardees.map(({ nominationId }) => nominationId));
   return found.some((nomination) => blocksDecision(decision, findBlock(nomination)));
 }

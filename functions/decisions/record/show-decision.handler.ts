@@ -3,22 +3,25 @@ import { findDecisionStep } from "#functions/nominations/turn/decision-step.rule
 import { describeBlockedDecision } from "#functions/nominations/turn/interruption.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { findUnreachedRecipients, hasUnsentMail } from "#functions/platform/mails/unreached.rules.ts";
+import { type ListPage, selectListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
+import { withOnlyAwardees } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { decisionLegalStatus, isMiniatureFaithful } from "../archive/legal-status.rules.ts";
-import { loadPrizeDeductions } from "../awardees/load-prize-deductions.ts";
+import { loadDeductionsWithinBudget } from "../awardees/load-prize-deductions.ts";
 import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision, composeIssuedDecision } from "../document/compose-decision.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { loadCurrentText, loadPrizeSalary, loadUnconfirmedLaw } from "../document/load-draft.ts";
+import { isUnsigned } from "../external/signing.rules.ts";
 import { loadCurrentList, toSigner } from "../sign/approve-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
 import { findSignerReminderRefusal, isStandInAwaited } from "../sign/signature-work.rules.ts";
@@ -40,6 +43,15 @@ const dependencies = [
   providers.sessions,
 ];
 
+const awardeesPerPage = 100;
+
+/** Only a waiting draft has somebody to ask for a signature. */
+const noSigners: Awaited<ReturnType<typeof loadEligibleSigners>> = {
+  eligible: [],
+  conflicting: [],
+  conflictingNames: [],
+};
+
 type ShowDecisionDeps = DepsFrom<typeof dependencies>;
 
 /** Shows the desk's page for one decision, including drafts and cancelled decisions. */
@@ -51,15 +63,13 @@ export async function showDecision(
     loadDecision(deps, params.id),
     deps.operation.load(),
   ]);
+  const awardeePage = selectAwardeePage(decision, query);
   const [season, { lines, units }, { eligible, conflicting, conflictingNames }, mails, unconfirmedLaw] =
-    await loadRelatedData(deps, decision);
+    await loadRelatedData(deps, decision, awardeePage.items);
   if (!season) throw new NotFound(`Season ${decision.seasonId} was not found`);
 
   const { viewer } = pageContext;
-  const listed = await loadAwardeeConcerns(deps, decision, {
-    conflicting: decision.approval ? [] : conflicting,
-    viewer,
-  });
+  const listed = await loadAwardeeConcerns(deps, decision, { conflicting, viewer });
   // A withdrawn or refused nomination stays in the stored draft until the approval drops it.
   const current = decision.state === "waiting" ? (await loadCurrentList(deps, decision)).decision : decision;
   const currentIds = new Set(current.awardees.map(({ nominationId }) => nominationId));
@@ -74,27 +84,34 @@ export async function showDecision(
     subject: decisionSubject(decision, season.kind),
     season: season.name,
     lines: currentLines.filter(({ nominationId }) => currentIds.has(nominationId)),
+    awardeePage,
     allianceIds: units.filter(({ kind }) => kind === "provincial-alliance").map(({ id }) => id),
     ...unconfirmedLaw,
     salary: await loadPrizeSalary(deps, current),
-    deductions: await loadPrizeDeductions(deps, current),
+    deductions: await loadDeductionsWithinBudget(deps, current),
     listed,
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),
     signer: eligible[0]?.person.name,
     ...(await loadMailStatus(deps, decision, mails, { eligible, isBlocked })),
     hasStandIn: eligible.some(({ role }) => isStandInAwaited(role, decision, deps.clock.now())),
-    conflictingNames: decision.state === "waiting" ? conflictingNames : [],
+    conflictingNames,
     mayCancel: !(viewer && (await findOwnAmendedCase(deps, decision, viewer))),
     notice: chooseNotice(decision, query.get("said")),
   });
 }
 
-function loadRelatedData(deps: ShowDecisionDeps, decision: Decision) {
+/** An unsigned decision stays whole, because any of its awardees can block the signature. */
+function selectAwardeePage(decision: Decision, query: URLSearchParams): ListPage<Awardee> {
+  const { awardees } = decision;
+  return selectListPage(awardees, query, isUnsigned(decision) ? awardees.length : awardeesPerPage);
+}
+
+function loadRelatedData(deps: ShowDecisionDeps, decision: Decision, shown: readonly Awardee[]) {
   return Promise.all([
     deps.registry.findSeason(decision.seasonId),
-    loadCurrentText(deps, decision),
-    loadEligibleSigners(deps, decision),
+    loadCurrentText(deps, withOnlyAwardees(decision, shown)),
+    decision.state === "waiting" ? loadEligibleSigners(deps, decision) : noSigners,
     deps.mailRecords.listBySubject(decision.id),
     loadUnconfirmedLaw(deps, decision),
   ]);

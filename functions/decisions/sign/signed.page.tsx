@@ -51,7 +51,7 @@ export function DecisionSignedPage(props: Props) {
           { label: labels.number, value: formatDecisionNumber(number) },
           { label: labels.date, value: formatShortDate(date) },
         ]}
-        miniature={<DecisionText paper={issued.paper} withoutAppendix />}
+        miniature={<DecisionText paper={issued.paper} />}
       >
         <ButtonLink href={routes.verifyDecisionPdf(number, yearOf(date))} download>
           {messages.download}

@@ -7,16 +7,19 @@ type Props = {
   readonly page: ListPage<unknown>;
   /** The filter to carry to other pages. Empty values are left out. */
   readonly parameters?: Readonly<Record<string, string>>;
+  /** The id of the list, if it stands far down its page. */
+  readonly fragment?: string;
 };
 
 /** Renders the links to the previous and next page of a list, if it has more than one. */
-export function Pager({ page: { number, count }, parameters = {} }: Props) {
+export function Pager({ page: { number, count }, parameters = {}, fragment }: Props) {
   const pageContext = usePageContext();
   if (count === 1) return null;
   const messages = pagerMessages[pageContext.language];
   const filter = Object.entries(parameters).filter(([, value]) => value !== "");
+  const hash = fragment === undefined ? "" : `#${fragment}`;
   const urlOf = (page: number) =>
-    `${pagePathname(pageContext)}?${new URLSearchParams([...filter, ["page", String(page)]]).toString()}`;
+    `${pagePathname(pageContext)}?${new URLSearchParams([...filter, ["page", String(page)]]).toString()}${hash}`;
   return (
     <nav class="acts" aria-label={messages.label}>
       {number > 1 && (

@@ -29,8 +29,14 @@ type SessionOpeningSnapshot = Openings & {
   readonly nominations: readonly Pick<Nomination, "id" | "version">[];
 };
 
+type SessionHead = Omit<Session, "candidates" | "electorate" | "results"> & {
+  readonly results: readonly Omit<Session["results"][number], "candidates">[];
+};
+
 export type SessionStore = {
   readonly find: (id: Id) => Promise<Session | undefined>;
+  /** Loads a session without its voters, its nominees and their results, which may be hundreds. */
+  readonly findHead: (id: Id) => Promise<SessionHead | undefined>;
   /** Loads a session without its lists. Undefined if it is unknown or a round has been counted. */
   readonly findUncounted: (id: Id) => Promise<Omit<Session, "candidates" | "electorate"> | undefined>;
   /** Saves a session with an optimistic lock on its version, and queues emails with it. Throws `StaleWrite` on a conflict. */

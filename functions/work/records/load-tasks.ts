@@ -59,7 +59,8 @@ export async function loadTasks(
 
   const sent = selectSent(viewer, lists, appraised, tasks);
   const rows = await buildRows(deps, viewer, lists, tasks, now);
-  const hasUnreadEarlierAwards = lists.earlierAwards.hasMore && !rows.some(({ href }) => href === routes.earlierAwards());
+  const hasUnreadEarlierAwards =
+    lists.earlierAwards.hasMore && !rows.some(({ href }) => href === routes.earlierAwards());
   return { rows, areRowsCut: lists.hasUnreadGroups, hasUnreadEarlierAwards, sent, owned: lists.owned, organisations };
 }
 

@@ -36,6 +36,19 @@ export function currentAwardeeLines(
   return applyAmendmentsToLines(ids, printed, amendedBy);
 }
 
+/** Cuts a decision down to some of its awardees, so that their lines can be composed without the others' units. */
+export function withOnlyAwardees(decision: Decision, kept: readonly Awardee[]): Decision {
+  const { awardees, amends, signedPlaces } = decision;
+  const keptIds = new Set<Id | undefined>(kept.map(({ nominationId }) => nominationId));
+  const isKept = (_: unknown, index: number) => keptIds.has(awardees[index]?.nominationId);
+  return {
+    ...decision,
+    awardees: awardees.filter(isKept),
+    ...(signedPlaces && { signedPlaces: signedPlaces.filter(isKept) }),
+    ...(amends && { amends: { ...amends, lines: amends.lines.filter(isKept), rows: amends.rows?.filter(isKept) } }),
+  };
+}
+
 /** Applies amendments to a decision's printed lines. `ids` holds the nomination id of each line, in the same order. */
 export const applyAmendmentsToLines = (
   ids: readonly Id[],
