@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { buildPastAwardWrite } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { rewordLine } from "#functions/decisions/amend/reword-line.ts";
 import { loadCertificates } from "#functions/decisions/certificates/load-certificates.ts";
 import { legalTermsOn } from "#functions/decisions/document/legal-terms.rules.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
@@ -71,7 +72,9 @@ afterAll(() => deps.close());
 
 async function readWithinBudget<Result>(read: () => Promise<Result>): Promise<Result> {
   const result = Promise.withResolvers<Result>();
-  const reads = await meter.measure(async () => result.resolve(await withRequestCache(read)));
+  const reads = await meter.measure(async () => {
+    result.resolve(await withRequestCache(read));
+  });
   for (const figure of ["requests", "items", "kilobytes"] as const)
     expect.soft(reads[figure], figure).toBeLessThanOrEqual(pageReadBudget[figure]);
   return result.promise;
@@ -110,6 +113,12 @@ it("shows the signer the issued decision", async () => {
   const drawCode = () => ({ size: 1, bars: [] });
   const reply = await readWithinBudget(() => signDecision({ ...deps, drawCode }, request));
   expect(parsePage(reply).text).toContain("cho 510 cá nhân");
+});
+
+it("shows the form that rewords one line", async () => {
+  const query = new URLSearchParams({ nomination: decision.awardees[299]!.nominationId });
+  const request = aSignedInRequest(signedInAs("desk"), { params: { id: decision.id }, query });
+  expect(parsePage(await readWithinBudget(() => rewordLine(deps, request))).text).toContain("HTX số 300, thôn 300");
 });
 
 it("loads one awardee's certificate, which her dossier shows", async () => {
