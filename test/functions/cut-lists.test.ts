@@ -86,6 +86,18 @@ it("leads to every unfinished decision, for the chairman and the desk", async ()
   expect(resend.headers?.["location"]).toBe("/sign?said=sent");
 });
 
+it("does not say that a season has issued nothing, when drafts fill a page of its decisions", async () => {
+  const first = await deps.draft([await deps.nominate()]);
+  for (const number of numbers(20)) await deps.decisions.save({ ...first, id: anId("d", 100 + number), version: 0 });
+  const viewer = await viewerOf("desk");
+  const open = async (path: string) =>
+    parsePage(await listDecisions(deps, aSignedInRequest(viewer, { path, query: parseQuery(path) })));
+
+  const newest = await open("/decisions?season=dot-xuat");
+  const oldest = await open(newest.links.find(({ href }) => href.includes("earlier="))!.href);
+  for (const { text } of [newest, oldest]) expect(text).toContain("Trang này không có quyết định nào đã ban hành");
+});
+
 it("shows what awaits a decision in an old season, and offers no page of idle seasons", async () => {
   await deps.nominate();
   const seasons = await deps.registry.listSeasons();

@@ -28,6 +28,8 @@ type Props = {
   readonly signed: readonly Decision[];
   readonly cancelled: readonly Decision[];
   readonly earlierHref: string | undefined;
+  /** The season has more decisions than one page, and drafts may fill this one. */
+  readonly isSeasonCut: boolean;
 };
 
 const stateShapes: Readonly<Record<Decision["state"], IconName>> = {
@@ -92,7 +94,7 @@ function Issued(props: Props) {
 
 type RowsProps = Props & { readonly caption: string; readonly decisions: readonly Decision[] };
 
-function Rows({ caption, decisions, seasons, season, blockedIds, now }: RowsProps) {
+function Rows({ caption, decisions, seasons, season, blockedIds, isSeasonCut, now }: RowsProps) {
   const messages = decisionListMessages[usePageContext().language];
   const otherSeasons = seasons.filter(({ id }) => id !== season?.id);
   const hasNumbers = decisions.some(({ number }) => number !== undefined);
@@ -101,7 +103,7 @@ function Rows({ caption, decisions, seasons, season, blockedIds, now }: RowsProp
     <DataTable
       caption={caption}
       captionHidden
-      empty={messages.none}
+      empty={isSeasonCut ? messages.noneOnPage : messages.none}
       columns={[
         { key: "award", title: messages.award },
         { key: "state", title: messages.state, onPhone: "own-line" },

@@ -34,6 +34,7 @@ type Props = {
   readonly cancelled: readonly Decision[];
   /** URL of the season's earlier decisions, if there are any. */
   readonly earlierHref: string | undefined;
+  readonly isSeasonCut: boolean;
   /** Outcome of the form that was just submitted. */
   readonly result: "drafted" | "nothing" | undefined;
 };

@@ -71,6 +71,7 @@ export async function listDecisions(
     seasons,
     season,
     ...toEndedLists(season, seasonPage),
+    isSeasonCut: earlier !== undefined || seasonPage?.next !== undefined,
     result: result === "drafted" || result === "nothing" ? result : undefined,
   });
 }
