@@ -28,8 +28,13 @@ const sendingBack: Intent = { isDutiful: true, fields: { action: ["return"], rea
 
 const isForm = (option: Form | Link): option is Form => "controls" in option;
 const keyOf = (option: Form | Link) => (isForm(option) ? option.key : withoutTokens(option.path));
+/** The forms that confirm or drop a paper's new number have the same URL, and end work. */
+const proposesNumber = ({ url, controls }: Form) =>
+  url.searchParams.has("renumber") && controls.some(({ name }) => name === "number");
 const startsNewWork = (option: Form | Link) =>
-  newWork.test(isForm(option) ? option.url.pathname + option.url.search : option.path);
+  isForm(option)
+    ? newWork.test(option.url.pathname + option.url.search) || proposesNumber(option)
+    : newWork.test(option.path);
 const sectionOf = (route: string) => route.split("/")[1];
 const takesUrl = ({ controls }: Form) =>
   controls.some(({ name, type }) => type === "url" || (type !== "hidden" && /url$/i.test(name)));

@@ -130,6 +130,7 @@ async function* doTasks(
         continue;
       }
       if (kind === "earlierAward" && idleRounds > 0) yield { ...task, ...refusingEntry };
+      if (kind === "renumbering" && idleRounds > 2) yield { ...task, ...droppingNumber };
       // A bloc or cluster without enough voters can only meet.
       const mayMeet =
         ["blocSession", "returnedMeeting"].includes(kind) || (kind === "clusterSession" && idleRounds > 2);
@@ -227,6 +228,9 @@ const listUnansweredPaperPaths = (world: World): string[] =>
 
 /** An entry that repeats a recorded award cannot be confirmed. */
 const refusingEntry = { goal: "/earlier-awards/{id}", fields: { reason: ["Đã ghi nhận trước đó (mẫu)."] } };
+
+/** A number that another paper has taken in the meantime cannot be confirmed. */
+const droppingNumber = { goal: "/submissions/{id}", fields: { why: ["Số này đã được dùng (mẫu)."] } };
 
 /** The form that ends a task whose page offers many. */
 const goals: Readonly<Record<string, string>> = {

@@ -1,3 +1,4 @@
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { allianceOf, successorOf } from "../world/directory.ts";
 import type { World } from "../world/world.ts";
 
@@ -72,24 +73,7 @@ export function listWaiting(world: World): Waiting[] {
       const holders = [`${filing.askedRole}@lien-minh-htx-viet-nam`];
       return [{ id, kind: "decision", state: "replacing", holders, ...nominees }];
     }),
-    ...records.all("submission").flatMap((submission): Waiting[] => {
-      const { id, kind, state, seasonId, entries, answeredEntries = 0, allianceId } = submission;
-      // A drawn paper about dossiers is a draft: the dossiers are what waits.
-      const isUnsignedList = state === "drawn" && entries.every((entry) => !entry.nominationId);
-      const isUnanswered = kind === "proposal" && state === "issued" && answeredEntries < entries.length;
-      if (!isUnsignedList && !isUnanswered && state !== "issuing") return [];
-      return [
-        {
-          id,
-          kind: "submission",
-          state: `${kind} ${state}`,
-          seasonId,
-          holders: [`reviewer@${successorOf(world, allianceId)}`],
-          nominationIds: entries.flatMap(({ nominationId }) => nominationId ?? []),
-          unitIds: entries.flatMap(({ nominee }) => nominee?.organisationId ?? []),
-        },
-      ];
-    }),
+    ...records.all("submission").flatMap((submission) => listWaitsOfPaper(world, submission)),
     ...records.all("organisation").flatMap(({ id, joining }): Waiting[] => {
       if (!joining || joining.answer) return [];
       return [
@@ -120,4 +104,29 @@ export function listWaiting(world: World): Waiting[] {
       return [{ id, kind: "earlier award", state, holders, nominationIds: [], unitIds: [organisationId] }];
     }),
   ];
+}
+
+/** A sent proposal may await its answer and the confirmation of a new number at once. */
+function listWaitsOfPaper(world: World, submission: ProvinceSubmission): Waiting[] {
+  const { id, kind, state, seasonId, entries, answeredEntries = 0, allianceId, renumbering } = submission;
+  const paper = {
+    id,
+    kind: "submission",
+    seasonId,
+    nominationIds: entries.flatMap(({ nominationId }) => nominationId ?? []),
+    unitIds: entries.flatMap(({ nominee }) => nominee?.organisationId ?? []),
+  } as const;
+  const waits: Waiting[] = [];
+
+  // A drawn paper about dossiers is a draft: the dossiers are what waits.
+  const isUnsignedList = state === "drawn" && entries.every((entry) => !entry.nominationId);
+  const isUnanswered = kind === "proposal" && state === "issued" && answeredEntries < entries.length;
+  if (isUnsignedList || isUnanswered || state === "issuing")
+    waits.push({ ...paper, state: `${kind} ${state}`, holders: [`reviewer@${successorOf(world, allianceId)}`] });
+
+  if (renumbering) {
+    const { role, organisationId } = renumbering.asked;
+    waits.push({ ...paper, state: "renumbering", holders: [`${role}@${successorOf(world, organisationId)}`] });
+  }
+  return waits;
 }
