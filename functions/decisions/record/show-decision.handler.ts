@@ -104,7 +104,7 @@ export async function showDecision(
 /** An unsigned decision stays whole, because any of its awardees can block the signature. */
 function selectAwardeePage(decision: Decision, query: URLSearchParams): ListPage<Awardee> {
   const { awardees } = decision;
-  return selectListPage(awardees, query, isUnsigned(decision) ? awardees.length : awardeesPerPage);
+  return selectListPage(awardees, query, isUnsigned(decision) ? Number.MAX_SAFE_INTEGER : awardeesPerPage);
 }
 
 function loadRelatedData(deps: ShowDecisionDeps, decision: Decision, shown: readonly Awardee[]) {
