@@ -171,6 +171,7 @@ function listOwnBlocks(dossier: Nomination): Expected[] {
 
 function listStageKinds({ state, route, current }: Nomination, { heading }: Trace): readonly string[] {
   if (heading === stallMessages.vi.kinds.places()) return ["stalled"];
+  if (heading === stallMessages.vi.delays.noCluster) return ["cluster"];
   if (!activeHeadings.includes(heading)) return [];
   return state === "returned" ? ["revision"] : kindsByStage[route[current]!.name];
 }
