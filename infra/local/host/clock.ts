@@ -82,7 +82,8 @@ export function createVirtualClock(startOffset = 0, mayRunTimers = (): boolean =
     currentAdvance = { ...options, from: now(), to: target };
     for (;;) {
       // Wait for timers that already fired in real time, or an in-flight request would appear to take days.
-      await Promise.all(running);
+      // More may fire during that wait.
+      while (running.size > 0) await Promise.all(running);
       const next = earliestTimer();
       if (!next || next.due > target) break;
       skipTo(next.due);

@@ -48,6 +48,28 @@ it("advancing by several days runs every timer in between, in order", async () =
   expect(run.ending).toEqual({ status: "SUCCEEDED", output: "yes" });
 });
 
+it("advancing waits for a timer that real time fires while it waits for another", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const clock = createVirtualClock();
+  const finished: string[] = [];
+  const work = async (name: string, durationMs: number) => {
+    await new Promise((resolve) => {
+      setTimeout(resolve, durationMs);
+    });
+    finished.push(name);
+  };
+  clock.at(clock.now() + 10, () => work("first", 20));
+  clock.at(clock.now() + 20, () => work("second", 50));
+
+  await vi.advanceTimersByTimeAsync(15);
+  const advanced = clock.advance(day).then(() => finished.push("advance"));
+  await vi.advanceTimersByTimeAsync(100);
+  await advanced;
+
+  expect(finished).toEqual(["first", "second", "advance"]);
+});
+
 it("advancing resolves only when the work it triggered has settled", async () => {
   const clock = createVirtualClock();
   onTestFinished(clock.stop);
