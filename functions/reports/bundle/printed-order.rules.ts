@@ -4,33 +4,35 @@ import type { SubmissionEntry } from "#schemas/submissions/province-submission.t
 type PrintedSection = { readonly rows: readonly { readonly name: string }[] };
 
 /**
- * Arranges a proposal's entries as its paper prints them, one section for each award. Entries that print alike keep
- * their stored order. So does an award whose names the paper words differently, as one of data format 9 may.
+ * Arranges a proposal's entries as its paper prints them, one section for each award. A paper of data format 9 may word
+ * a name differently, so what cannot be recognised fills the remaining places in its stored order.
  */
 export function arrangeAsPrinted(
   entries: readonly SubmissionEntry[],
   sections: readonly PrintedSection[],
 ): SubmissionEntry[][] {
-  const unplaced = [...Map.groupBy(entries, ({ award }) => award).values()];
-  const arranged = [];
-  for (const section of sections) {
-    const attempts = unplaced.map((ofAward) => arrangeSection(ofAward, section));
-    const match = attempts.find((attempt) => attempt !== undefined);
-    if (!match) continue;
-
-    unplaced.splice(attempts.indexOf(match), 1);
-    arranged.push(match);
-  }
-  return [...arranged, ...unplaced];
+  const byAward = [...Map.groupBy(entries, ({ award }) => award).values()];
+  return fillPlaces(sections, byAward, listsExactly).map((ofAward, index) => fillRows(sections[index], ofAward));
 }
 
-function arrangeSection(entries: readonly SubmissionEntry[], { rows }: PrintedSection): SubmissionEntry[] | undefined {
-  if (entries.length !== rows.length) return undefined;
+const fillRows = (section: PrintedSection | undefined, entries: readonly SubmissionEntry[]): SubmissionEntry[] =>
+  fillPlaces(section?.rows ?? [], entries, (row, entry) => isPrintedName(row.name, entry.name));
 
-  const unplaced = [...entries];
-  const arranged = rows.flatMap((row) => {
-    const index = unplaced.findIndex(({ name }) => isPrintedName(row.name, name));
-    return index < 0 ? [] : unplaced.splice(index, 1);
+const listsExactly = (section: PrintedSection, entries: readonly SubmissionEntry[]): boolean =>
+  section.rows.length === entries.length &&
+  fillRows(section, entries).every(({ name }, index) => isPrintedName(section.rows[index]?.name ?? "", name));
+
+/** Gives each place the first unused item that fits it. The other items fill the gaps, and then follow, in order. */
+function fillPlaces<Place, Item>(
+  places: readonly Place[],
+  items: readonly Item[],
+  fits: (place: Place, item: Item) => boolean,
+): Item[] {
+  const unused = [...items];
+  const matches = places.map((place) => {
+    const index = unused.findIndex((item) => fits(place, item));
+    return index < 0 ? undefined : unused.splice(index, 1);
   });
-  return unplaced.length === 0 ? arranged : undefined;
+  const placed = matches.flatMap((match) => match ?? unused.splice(0, 1));
+  return [...placed, ...unused];
 }

@@ -18,6 +18,13 @@ it("gives namesakes, and a person with two awards, a row each, with or without a
   expect(arrange(["Bà Lê An", "Lê Ba", "Ông Lê Ba"], ["Lê Ba"])).toEqual([[2, 1, 3], [0]]);
 });
 
-it("keeps the stored order of an award whose names the paper words differently", () => {
-  expect(arrange(["Lê An", "Lê Ba", "Lê Ba, Giám đốc"], ["Lê Ba"])).toEqual([[0], [1, 2, 3]]);
+it("keeps the paper's sections and other rows in place if it words a name differently", () => {
+  expect(arrange(["Lê An, Giám đốc", "Lê Ba", "Lê Ba"], ["Lê Ba"])).toEqual([[2, 1, 3], [0]]);
+});
+
+it("tells two awards with as many entries apart by their names", () => {
+  const pair = [entries[0], entries[2]];
+  const sections = [{ rows: [{ name: "Lê An, Giám đốc" }] }, { rows: [{ name: "Lê Ba" }] }];
+  expect(arrangeAsPrinted(pair, sections)).toEqual([[entries[2]], [entries[0]]]);
+  expect(arrangeAsPrinted(pair, sections.toReversed())).toEqual([[entries[0]], [entries[2]]]);
 });
