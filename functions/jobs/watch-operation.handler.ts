@@ -206,7 +206,7 @@ async function checkVote(deps: WatchDeps, id: Id, before: SilentVote | undefined
   if (before?.closed) return addSeconds(before.since, closedNoticeSeconds) > now ? [before] : [];
 
   // The lists are most of a session's size, and this runs every few minutes for each open vote.
-  const head = await deps.sessions.findUncounted(id);
+  const head = await deps.sessions.findHead(id);
   if (head?.state === "open" && !isTimeToWarn(head, now)) return [];
 
   const session = await deps.sessions.find(id);

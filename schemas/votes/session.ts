@@ -254,6 +254,11 @@ export const Session = SessionSummary.extend({
 });
 export type Session = z.infer<typeof Session>;
 
+/** A session without its voters, its nominees and their results, which may be hundreds. */
+export type SessionHead = Omit<Session, "candidates" | "electorate" | "results"> & {
+  readonly results: readonly Omit<SessionResult, "candidates">[];
+};
+
 /** Enough of a session to tell whether its ballot must be repeated. */
 export const SummaryWithCancellation = SessionSummary.extend({ cancelled: Session.shape.cancelled });
 export type SummaryWithCancellation = z.infer<typeof SummaryWithCancellation>;

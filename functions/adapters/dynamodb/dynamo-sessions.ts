@@ -29,8 +29,6 @@ export function dynamoSessions(table: WorkTable): SessionStore {
     // The session item is read before its parts and written atomically with them, so no part can be missing.
     assembleSession(await table.queryAll(StoredSession, { partition: keys.session(id).PK }));
 
-  const findHead = (id: string) => table.get(SessionItem, keys.session(id));
-
   const projection = Object.keys(SessionSummary.shape);
   const unfinishedQuery = { ...unfinishedSessions, projection };
   // A national session's sort key starts with a date, and a bloc's with a letter.
@@ -49,14 +47,7 @@ export function dynamoSessions(table: WorkTable): SessionStore {
 
   return {
     find,
-    findHead,
-
-    findUncounted: async (id) => {
-      const head = await findHead(id);
-      if (head?.results.length !== 0) return undefined;
-      const { item: _item, ...fields } = head;
-      return { ...fields, results: [] };
-    },
+    findHead: (id) => table.get(SessionItem, keys.session(id)),
 
     save: async (session, outbox) => {
       await table.write([

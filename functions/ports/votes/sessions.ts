@@ -3,7 +3,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import type { Session, SessionSummary, SummaryWithCancellation } from "#schemas/votes/session.ts";
+import type { Session, SessionHead, SessionSummary, SummaryWithCancellation } from "#schemas/votes/session.ts";
 import type { SignedMinutes } from "#schemas/votes/signed-minutes.ts";
 import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import type { Lagging, Page } from "../paging.ts";
@@ -29,16 +29,9 @@ type SessionOpeningSnapshot = Openings & {
   readonly nominations: readonly Pick<Nomination, "id" | "version">[];
 };
 
-type SessionHead = Omit<Session, "candidates" | "electorate" | "results"> & {
-  readonly results: readonly Omit<Session["results"][number], "candidates">[];
-};
-
 export type SessionStore = {
   readonly find: (id: Id) => Promise<Session | undefined>;
-  /** Loads a session without its voters, its nominees and their results, which may be hundreds. */
   readonly findHead: (id: Id) => Promise<SessionHead | undefined>;
-  /** Loads a session without its lists. Undefined if it is unknown or a round has been counted. */
-  readonly findUncounted: (id: Id) => Promise<Omit<Session, "candidates" | "electorate"> | undefined>;
   /** Saves a session with an optimistic lock on its version, and queues emails with it. Throws `StaleWrite` on a conflict. */
   readonly save: (
     session: Session,

@@ -73,7 +73,7 @@ export async function notifyDeputiesOfWithdrawals(
   sessionId: Id,
 ): Promise<void> {
   // The lists are most of a session's size, and this runs every few minutes.
-  const head = await deps.sessions.findUncounted(sessionId);
+  const head = await deps.sessions.findHead(sessionId);
   if (head && !hasWithdrawalInOpenRound(head)) return;
 
   const session = await deps.sessions.find(sessionId);

@@ -5,7 +5,7 @@ import { remainingCandidates } from "#schemas/rules/votes/rounds.rules.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { secondsBetween, addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { workingSecondsBetween } from "#schemas/values/working-days.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Session, SessionHead } from "#schemas/votes/session.ts";
 import { computePassRequirement, roundQuorum } from "../results/thresholds.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { roundOpensAt } from "../session/manage/downtime.rules.ts";
@@ -47,7 +47,7 @@ function isLateInPeriod(from: Instant, seconds: number, closesAt: Instant, now: 
 }
 
 /** Measured against the planned length, so that an extension does not end the warning. */
-export const isTimeToWarn = (session: Omit<Session, "candidates" | "electorate">, now: Instant): boolean =>
+export const isTimeToWarn = (session: SessionHead, now: Instant): boolean =>
   isLateInPeriod(roundOpensAt(session), session.secondsToAnswer, session.closesAt, now);
 
 /** Numbers a round's warnings. An extension brings the next one only late in the time that it leaves. */

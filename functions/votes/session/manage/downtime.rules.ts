@@ -8,7 +8,7 @@ import {
   workingDaySeconds,
   workingSecondsBetween,
 } from "#schemas/values/working-days.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { SessionHead } from "#schemas/votes/session.ts";
 
 /** Checks are five minutes apart, so a longer gap means that at least one failed or did not run. */
 const maxCheckGapSeconds = 450;
@@ -56,7 +56,7 @@ export function recordReachability(status: Reachability, since: Instant | undefi
 export const listLostPeriods = (status: OperationStatus, now: Instant): Outage[] =>
   mergeOutages([...listOutages(status, now), ...(status.unreachablePeriods ?? [])]);
 
-type Round = Pick<Session, "closesAt" | "extensions" | "opensAt" | "results">;
+type Round = Pick<SessionHead, "closesAt" | "extensions" | "opensAt" | "results">;
 
 /** Returns when voting in the current round began. */
 export const roundOpensAt = ({ results, opensAt }: Round): Instant => results.at(-1)?.countedAt ?? opensAt;
