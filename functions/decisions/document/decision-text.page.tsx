@@ -4,14 +4,10 @@ import { decisionDocumentText } from "#functions/platform/messages/decision-docu
 import type { DecisionDocument, PrintedAwardee } from "#schemas/documents/document.ts";
 import { nationalHeading } from "#schemas/documents/national-heading.ts";
 
-type Props = {
-  readonly paper: DecisionDocument;
-  /** For the miniature, which is one sheet. */
-  readonly withoutAppendix?: boolean;
-};
+type Props = { readonly paper: DecisionDocument };
 
 /** Renders the full text of a decision document as HTML, always in Vietnamese. */
-export const DecisionText = ({ paper, withoutAppendix = false }: Props) => (
+export const DecisionText = ({ paper }: Props) => (
   <div class="paper" lang="vi">
     <div class="letterhead">
       <strong>{paper.issuer.join("\n")}</strong>
@@ -71,7 +67,7 @@ export const DecisionText = ({ paper, withoutAppendix = false }: Props) => (
       <strong>{paper.signature.name}</strong>
     </p>
     <p class="hint">{decisionDocumentText.recipients(paper.recipients)}</p>
-    {paper.appendix && !withoutAppendix && (
+    {paper.appendix && (
       <>
         <p class="centred">
           <strong>{decisionDocumentText.appendix}</strong>

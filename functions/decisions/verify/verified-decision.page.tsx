@@ -47,7 +47,7 @@ export function VerifiedDecisionPage(props: Props) {
         <DecisionCard {...props} />
         {miniature && (
           <div class="miniature">
-            <DecisionText paper={miniature} withoutAppendix />
+            <DecisionText paper={{ ...miniature, appendix: undefined }} />
           </div>
         )}
         <div>
