@@ -2,7 +2,7 @@ import * as z from "zod";
 import { PositiveInt, NonEmptyString } from "../primitives.ts";
 
 /** The format of stored data that this release writes. */
-export const currentDataFormat = 20;
+export const currentDataFormat = 21;
 
 /**
  * The first package version that wrote each format. Append only. From format 5 on, each format has its own minor
@@ -29,6 +29,7 @@ export const firstVersionByFormat: Readonly<Record<number, string>> = {
   18: "0.17.0",
   19: "0.18.0",
   20: "0.19.0",
+  21: "0.20.0",
 };
 
 /** Whether a version has a higher major or minor number than another. */
