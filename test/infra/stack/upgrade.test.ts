@@ -41,6 +41,7 @@ const oneStepReleases = [
   "5c670c59",
   "d97e5c19",
   "c31de4e1",
+  "4ef3bcd4",
 ];
 const oneDeployment = { obstacles: [] };
 

@@ -34,6 +34,7 @@ const archivedAt = {
   "format-17-open-vote": "2022-10-10T02:41:08Z",
   "format-18-open-vote": "2022-10-10T02:39:51Z",
   "format-19-open-vote": "2022-10-10T02:39:11Z",
+  "format-20-open-vote": "2022-10-10T03:09:24Z",
 };
 
 export type FixtureName = keyof typeof archivedAt;
@@ -48,6 +49,8 @@ type RecordedResponses = {
   readonly links: Readonly<Record<string, { to: string; status: number; title: string }>>;
   /** From format 6: by path, texts that the page showed an administrator. */
   readonly shown?: Readonly<Record<string, readonly string[]>>;
+  /** From format 20: by address, the same for the pages that only this person sees. */
+  readonly shownTo?: Readonly<Record<string, RecordedResponses["shown"]>>;
   /** From format 13: an officer's API key, and a program's request with the draft that it made. */
   readonly program?: { readonly key: string; readonly request: ApiObject; readonly draft: ApiObject };
 };

@@ -14,17 +14,21 @@ it.each([
   { name: "format-17-open-vote", what: "a tidied name and a reworded post", pageCount: 4 },
   { name: "format-18-open-vote", what: "a waiting correction, reused papers and a kept mailbox", pageCount: 5 },
   { name: "format-19-open-vote", what: "an old Word file, one file as two papers, and blank papers", pageCount: 2 },
+  { name: "format-20-open-vote", what: "a cut upload, waiting corrections and old registers", pageCount: 11 },
 ] as const)("$name shows $what as its release did", async ({ name, pageCount }) => {
   await using folder = await unpackOldFolder(name);
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
   await using cleanup = new AsyncDisposableStack();
   cleanup.defer(() => host.close());
-  const administrator = await signedInBrowser(host.url, demoUsers.administrator);
-  const pages = Object.entries(folder.facts().shown!);
+  const { shown, shownTo } = folder.facts();
+  const pages = Object.entries({ [demoUsers.administrator]: shown, ...shownTo }).flatMap(([email, textsByPath]) =>
+    Object.entries(textsByPath!).map(([path, texts]) => ({ email, path, texts })),
+  );
 
   expect(pages).toHaveLength(pageCount);
-  for (const [path, texts] of pages) {
-    const { text } = await administrator.open(path);
+  for (const { email, path, texts } of pages) {
+    const reader = await signedInBrowser(host.url, email);
+    const { text } = await reader.open(path);
     for (const expected of texts) expect(text, path).toContain(expected);
   }
 });

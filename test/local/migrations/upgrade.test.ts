@@ -139,7 +139,11 @@ function itOpensWhole(upgraded: Upgraded, seatCount: number) {
       // An issued decision gains the mode of its signed file, and the status row notes the go-live.
       const isResaved = migrated?.["signedMode"] !== undefined || row.PK === "OPERATION";
       const liveSince = "liveSince" in row && { liveSince: expect.any(String) as string };
-      const resaved = isResaved && { version: expect.any(Number) as number, ...liveSince };
+      // A start adds the moment before its first visitor.
+      const periods = "unreachablePeriods" in row && {
+        unreachablePeriods: expect.arrayContaining(row["unreachablePeriods"] as unknown[]) as unknown[],
+      };
+      const resaved = isResaved && { version: expect.any(Number) as number, ...liveSince, ...periods };
       expect(migrated).toMatchObject({ ...withoutIndexKeys(row), ...resaved });
     }
     expect(readRows(folder.data, "ballots")).toEqual(ballotsBefore);
@@ -319,6 +323,7 @@ const samples: readonly Sample[] = [
   { ...plain, name: "format-17-open-vote", seats: 36 },
   { ...plain, name: "format-18-open-vote", seats: 37 },
   { ...plain, name: "format-19-open-vote", seats: 36 },
+  { ...plain, name: "format-20-open-vote", seats: 37 },
 ];
 
 /** Earlier releases named only a seat's first holder, and the chairman at every step of a decision. */
