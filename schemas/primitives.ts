@@ -10,8 +10,11 @@ export const NonNegativeInt = z.int().nonnegative();
 /** A whole number from 1 up. */
 export const PositiveInt = z.int().positive();
 
-/** An appraised score, in whole or half points. */
-export const Score = z.number().min(0).max(100).multipleOf(0.5);
+/** The smallest difference between two scores. */
+export const pointStep = 0.5;
+
+/** A total or a criterion's share of it, in whole or half points. */
+export const Score = z.number().min(0).max(100).multipleOf(pointStep);
 
 /** A string of at least one character, taken as it is. */
 export const NonEmptyString = z.string().min(1);

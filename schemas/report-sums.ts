@@ -21,8 +21,8 @@ export const NominationSum = z.object({
   revoked: z.int().optional(),
   /** Nominations scored by both their unit and an appraiser. The next two fields total those scores. */
   scored: z.int().default(0),
-  ownPoints: z.int().default(0),
-  appraisedPoints: z.int().default(0),
+  ownPoints: z.number().default(0),
+  appraisedPoints: z.number().default(0),
 });
 export type NominationSum = z.infer<typeof NominationSum>;
 

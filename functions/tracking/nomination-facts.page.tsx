@@ -6,7 +6,7 @@ import { DossierFileList, ProvinceSubmissionFiles } from "#functions/nominations
 import { withReference } from "#functions/nominations/dossier/view/reference.page.tsx";
 import { ScoreTable } from "#functions/nominations/dossier/view/scores.page.tsx";
 import { getScaleMessages } from "#functions/nominations/scores/scores.messages.ts";
-import { sumScoreColumn } from "#functions/nominations/scores/scores.rules.ts";
+import { formatPoints, sumScoreColumn } from "#functions/nominations/scores/scores.rules.ts";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -60,8 +60,9 @@ function ScoresFold({ nomination: { award, scoreSheet, dossierVersion } }: Nomin
   const { language } = usePageContext();
   if (!scoreSheet) return null;
 
-  const selfScore = String(sumScoreColumn(scoreSheet.lines, "self") ?? "–");
-  const checkedScore = sumScoreColumn(scoreSheet.lines, "checked")?.toString();
+  const selfScore = formatPoints(sumScoreColumn(scoreSheet.lines, "self"), language);
+  const checked = sumScoreColumn(scoreSheet.lines, "checked");
+  const checkedScore = checked === undefined ? undefined : formatPoints(checked, language);
   const result = traceMessages[language].folds.scores(selfScore, checkedScore);
   return (
     <Fold title={getScaleMessages(language, award).tableTitle} result={result}>

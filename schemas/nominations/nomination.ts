@@ -152,7 +152,7 @@ export const Nomination = z.object({
   /** Set only if its cluster has a scoring scale. */
   scoreSheet: ScoreSheet.optional(),
   /** The unit's self-assessed score at the time of appraisal, if its cluster has a scale. */
-  ownScore: z.int().min(0).max(100).optional(),
+  ownScore: Score.optional(),
   /** The score given at appraisal, 0–100; breaks a tie in the flag quota. */
   appraisedScore: Score.optional(),
   /** A correction of that score, while it awaits a second person. Its bloc neither votes nor meets until then. */

@@ -1,19 +1,19 @@
 import * as z from "zod";
-import { Instant, Slug, NonNegativeInt } from "../primitives.ts";
+import { Instant, Score, Slug } from "../primitives.ts";
 import { Criterion } from "./scale.ts";
 
 /**
  * The points that a checker or appraiser gives for a criterion, with a reason if they differ widely from earlier ones.
  */
 export const AwardedPoints = z.object({
-  points: NonNegativeInt,
+  points: Score,
   reason: z.string().max(1000).optional(),
 });
 export type AwardedPoints = z.infer<typeof AwardedPoints>;
 
 /** A unit's self-assessment for one criterion. `points` is absent while it is incomplete. */
 export const SelfAssessment = z.object({
-  points: NonNegativeInt.optional(),
+  points: Score.optional(),
   reached: z.string().max(300),
   evidence: z.string().max(1000),
 });

@@ -66,8 +66,8 @@ export const Candidate = z.object({
   merit: Merit.optional(),
   appraisedScore: Score.optional(),
   /** The unit's self-assessed score and the checking alliance's score, on the cluster's scale. */
-  ownScore: z.int().optional(),
-  checkedScore: z.int().optional(),
+  ownScore: Score.optional(),
+  checkedScore: Score.optional(),
   clusterVotes: ClusterVotes.optional(),
   /** The quota that it competes for, if the session splits the quota by kind. */
   placeKind: PlacesByKind.keyof().optional(),

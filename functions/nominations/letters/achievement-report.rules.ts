@@ -5,7 +5,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { formatFigureChange, getReportAnswers, listAnsweredQuestions } from "../achievement-report/report.rules.ts";
 import { parseReportedFigures } from "../achievement-report/reported-figures.rules.ts";
-import { sumScoreColumn } from "../scores/scores.rules.ts";
+import { formatPoints, sumScoreColumn } from "../scores/scores.rules.ts";
 import { formatGrantPhrase } from "./grant.rules.ts";
 import { letterMessages } from "./letter.messages.ts";
 import {
@@ -104,14 +104,14 @@ function selfScoreSection(nomination: Nomination): readonly LetterSection[] {
   return [
     {
       heading: messages.points(isProvincial(nomination)),
-      paragraphs: [messages.total(total, maxPoints)],
+      paragraphs: [messages.total(formatPoints(total, "vi"), maxPoints)],
       table: {
         columns: [...messages.pointColumns],
         rows: lines.map(({ criterion, self }) => [
           criterion.name,
           self.reached || "–",
           String(criterion.most),
-          String(self.points),
+          formatPoints(self.points, "vi"),
         ]),
       },
     },

@@ -31,7 +31,7 @@ export const letterMessages = {
     reporter: { title: "NGƯỜI BÁO CÁO THÀNH TÍCH", hint: "(Ký, ghi rõ họ tên)" },
     endorsement: { title: "XÁC NHẬN CỦA CẤP TRÌNH KHEN", hint: "(Ký, ghi rõ họ tên, đóng dấu)" },
     points: (isBloc: boolean) => `Bảng tự chấm điểm theo thang điểm của ${isBloc ? "khối" : "cụm"}`,
-    total: (points: number, most: number) => `Tổng số điểm: ${points} trên ${most}.`,
+    total: (points: string, most: number) => `Tổng số điểm: ${points} trên ${most}.`,
     pointColumns: [
       { title: "Tiêu chí", share: 6.4 },
       { title: "Kết quả", share: 4 },

@@ -4,7 +4,7 @@ import type { ScoreLine } from "#schemas/nominations/scores.ts";
 import { listPointsNeedingReason } from "../scores/points-form.rules.ts";
 import { PointsInput } from "../scores/score-sheet.page.tsx";
 import { listCriterionFacts, scoreMessages } from "../scores/scores.messages.ts";
-import { minDifferenceNeedingReason, parsePoints, sumScoreColumn } from "../scores/scores.rules.ts";
+import { formatPoints, minDifferenceNeedingReason, parsePoints, sumScoreColumn } from "../scores/scores.rules.ts";
 
 type Props = { readonly form: FormState; readonly lines: readonly ScoreLine[] };
 
@@ -31,8 +31,8 @@ export function AppraisalTable({ form, lines }: Props) {
       <tfoot>
         <tr>
           <th scope="row">{total}</th>
-          <td class="number">{sumScoreColumn(lines, "self") ?? "–"}</td>
-          <td class="number">{sumScoreColumn(lines, "checked") ?? "–"}</td>
+          <td class="number">{formatPoints(sumScoreColumn(lines, "self"), form.language)}</td>
+          <td class="number">{formatPoints(sumScoreColumn(lines, "checked"), form.language)}</td>
           <td class="number">
             <output></output>
           </td>
@@ -65,8 +65,8 @@ function CriterionRows({ form, line }: { readonly form: FormState; readonly line
           <div class="facts as-typed">{facts.join("\n")}</div>
           <FieldMessage {...points} />
         </th>
-        <td class="number">{self.points ?? "–"}</td>
-        <td class="number">{checked?.points ?? "–"}</td>
+        <td class="number">{formatPoints(self.points, language)}</td>
+        <td class="number">{formatPoints(checked?.points, language)}</td>
         <td class="number">
           <PointsInput form={form} criterion={criterion} pointsNeedingReason={pointsNeedingReason} />
         </td>

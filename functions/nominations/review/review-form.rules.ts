@@ -1,6 +1,7 @@
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type Fields, type FormState } from "#functions/platform/forms/form.rules.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -137,10 +138,10 @@ function checkUntickedReasons(
 export const blankReviewForm = (language: Language, reviewed: Reviewed): FormState =>
   reviewForm(language, reviewed).blank(
     Object.fromEntries(
-      scoredLines(reviewed).map(({ criterion, self, checked }) => [
-        `points-${criterion.id}`,
-        String((checked ?? self).points ?? ""),
-      ]),
+      scoredLines(reviewed).map(({ criterion, self, checked }) => {
+        const { points } = checked ?? self;
+        return [`points-${criterion.id}`, points === undefined ? "" : formatFigure(points, language)];
+      }),
     ),
   );
 

@@ -17,7 +17,7 @@ import { ScoreTable } from "../dossier/view/scores.page.tsx";
 import { listPointsNeedingReason } from "./points-form.rules.ts";
 import { CriterionList, CriterionRow, SheetProblems, TotalPanel } from "./score-sheet.page.tsx";
 import { getScaleMessages, listCriterionFacts, scoreMessages } from "./scores.messages.ts";
-import { minDifferenceNeedingReason, sumScoreColumn } from "./scores.rules.ts";
+import { formatPoints, minDifferenceNeedingReason, sumScoreColumn } from "./scores.rules.ts";
 
 type Props = {
   readonly nomination: Nomination;
@@ -73,7 +73,7 @@ function CheckedRow({ form, line, number }: RowProps) {
   const { criterion, self } = line;
   const selfScore = (
     <p>
-      {messages.columns.self}: <strong>{self.points ?? "–"}</strong>
+      {messages.columns.self}: <strong>{formatPoints(self.points, form.language)}</strong>
     </p>
   );
   const grounds = [

@@ -1,29 +1,39 @@
 import type { FieldDefinition, FieldTexts } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type Fields } from "#functions/platform/forms/form.rules.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { AwardedPoints, ScoreLine } from "#schemas/nominations/scores.ts";
-import type { Language } from "#schemas/primitives.ts";
+import { type Language, pointStep } from "#schemas/primitives.ts";
 import { scoreMessages } from "./scores.messages.ts";
-import { maxScoreTextChars, minDifferenceNeedingReason, parsePoints, type ScoreColumn } from "./scores.rules.ts";
+import {
+  maxScoreTextChars,
+  minDifferenceNeedingReason,
+  parsePoints,
+  pointsField,
+  type ScoreColumn,
+} from "./scores.rules.ts";
 
 type GivenColumn = Exclude<ScoreColumn, "self">;
 type FormValues = Readonly<Record<string, unknown>>;
 
-/** A field for a whole number of points from 0 to `most`. */
-const wholePoints = (
+/** A field for whole or half points from 0 to `most`. */
+const criterionPointsField = (
+  language: Language,
   options: FieldTexts & {
     readonly error: string;
     readonly most: number;
     readonly missing?: string;
   },
 ): FieldDefinition<number> => ({
-  control: field.number(options).control,
+  control: field.number({ ...options, of: pointsField }).control,
   read: (input, name) => {
     const text = input.get(name) ?? "";
     const value = parsePoints(text, options);
     if (value === "missing") return { error: options.missing ?? options.error, isEmpty: true };
     if (value === "most") return { error: options.error };
-    return { value, ...(text.trim() !== String(value) && { understood: String(value) }) };
+
+    const understood = formatFigure(value, language);
+    return { value, ...(text.trim() !== understood && { understood }) };
   },
 });
 
@@ -34,7 +44,7 @@ export function pointsFields(language: Language, lines: readonly ScoreLine[], co
     lines.flatMap(({ criterion: { id, name, most } }): [string, FieldDefinition][] => [
       [
         `points-${id}`,
-        wholePoints({
+        criterionPointsField(language, {
           label: columns[column],
           most,
           missing: errors.missing(name),
@@ -69,7 +79,7 @@ function needsReason({ criterion, self, checked }: ScoreLine, points: number, co
 }
 
 export const listPointsNeedingReason = (line: ScoreLine, column: GivenColumn): number[] =>
-  Array.from({ length: line.criterion.most + 1 }, (_, points) => points).filter((points) =>
+  Array.from({ length: line.criterion.most / pointStep + 1 }, (_, steps) => steps * pointStep).filter((points) =>
     needsReason(line, points, column),
   );
 

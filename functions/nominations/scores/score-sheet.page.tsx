@@ -4,6 +4,7 @@ import { fieldAriaAttributes, FieldMessage } from "#functions/platform/component
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { scoreRules } from "#schemas/catalogue/votes/score-rules.ts";
 import type { Criterion } from "#schemas/nominations/scale.ts";
 import { sum } from "#schemas/values/sum.ts";
@@ -81,7 +82,7 @@ export function PointsInput({ form: { input, errors }, criterion, pointsNeedingR
       id={name}
       name={name}
       type="text"
-      inputmode="numeric"
+      inputmode="decimal"
       value={input.get(name) ?? ""}
       data-most={criterion.most}
       data-needs-reason={pointsNeedingReason?.join(" ")}
@@ -100,7 +101,8 @@ type PanelProps = {
 
 /** Keeps the total and the button in view. points.js replaces the saved total with the running one. */
 export function TotalPanel({ criterionCount, savedPoints, caption, buttonLabel }: PanelProps) {
-  const messages = scoreMessages[usePageContext().language];
+  const { language } = usePageContext();
+  const messages = scoreMessages[language];
   const total = sum(savedPoints);
   return (
     <div class="submit-panel">
@@ -109,7 +111,7 @@ export function TotalPanel({ criterionCount, savedPoints, caption, buttonLabel }
           {caption}
         </p>
         <strong>
-          <output>{savedPoints.length === 0 ? "–" : total}</output>/{messages.fullPoints}
+          <output>{savedPoints.length === 0 ? "–" : formatFigure(total, language)}</output>/{messages.fullPoints}
         </strong>
         <svg class="meter" viewBox={`0 0 ${scoreRules.totalPoints} 1`} preserveAspectRatio="none" aria-hidden="true">
           <rect width={total} height={1} />

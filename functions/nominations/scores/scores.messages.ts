@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 import { scoreRules } from "#schemas/catalogue/votes/score-rules.ts";
 import type { Criterion } from "#schemas/nominations/scale.ts";
@@ -35,11 +36,11 @@ export const scoreMessages = defineMessages({
     unchecked: (due: string) => `Chưa có kết quả kiểm tra chéo của đơn vị được mời; hạn ${due}. Hồ sơ không phải chờ.`,
     nobodyChecks: "Không có đơn vị nào được mời kiểm tra chéo.",
     reason: "Lý do (đơn vị sẽ đọc)",
-    reasonHint: (points: number) => `Chênh từ ${points} điểm trở lên thì ghi lý do`,
+    reasonHint: (points: number) => `Chênh từ ${formatFigure(points, "vi")} điểm trở lên thì ghi lý do`,
     check: {
       title: "Kiểm tra chéo điểm",
       lead: (points: number, due: string) =>
-        `Đơn vị tự chấm ${points}/${totalPoints} điểm. Xin ông/bà ghi điểm theo số liệu và minh chứng, đến hết ngày ${due}. Điểm của ông/bà được nêu bên cạnh khi thẩm định và bỏ phiếu.`,
+        `Đơn vị tự chấm ${formatFigure(points, "vi")}/${totalPoints} điểm. Xin ông/bà ghi điểm theo số liệu và minh chứng, đến hết ngày ${due}. Điểm của ông/bà được nêu bên cạnh khi thẩm định và bỏ phiếu.`,
       yourPoints: "Điểm của ông/bà",
       addedLater: "Tính tổng sau khi gửi",
       save: "Gửi kết quả",
@@ -52,12 +53,12 @@ export const scoreMessages = defineMessages({
     changed: (group: string) => `Thang điểm của ${group} đã khác với lúc ông/bà chấm`,
     changedNext: "Những gì ông/bà đã điền còn ở dưới. Xin xem lại theo thang mới rồi lưu.",
     dropped: (text: string) => `Đã điền cho một tiêu chí không còn trong thang: ${text}`,
-    points: (points: number) => `${points}/${totalPoints} điểm`,
+    points: (points: number) => `${formatFigure(points, "vi")}/${totalPoints} điểm`,
     errors: {
       missing: (name: string) => `Ghi điểm cho “${name}”`,
       severalMissing: (count: number) => `Ghi điểm cho ${count} tiêu chí còn trống`,
       appraised: "Điểm thẩm định phải theo thang từ 0 đến 100 và chỉ lẻ đến nửa điểm, ví dụ: 87 hoặc 96,5",
-      most: (name: string, most: number) => `Điểm cho “${name}” phải là số nguyên từ 0 đến ${most}`,
+      most: (name: string, most: number) => `Điểm cho “${name}” phải từ 0 đến ${most} và chỉ lẻ đến nửa điểm`,
       long: (name: string) => `Viết ngắn lại ở “${name}”`,
       unexplained: (name: string) => `Ghi lý do vì sao điểm cho “${name}” khác nhiều`,
     },
@@ -112,7 +113,7 @@ export const scoreMessages = defineMessages({
       severalMissing: (count) => `Give points for the ${count} criteria that have none`,
       appraised:
         "The appraised score must be on the scale from 0 to 100, in whole or half points, for example 87 or 96.5",
-      most: (name, most) => `The points for “${name}” must be a whole number from 0 to ${most}`,
+      most: (name, most) => `The points for “${name}” must be from 0 to ${most}, in whole or half points`,
       long: (name) => `Please shorten your text for “${name}”`,
       unexplained: (name) => `Say why the points for “${name}” differ so much`,
     },

@@ -1,8 +1,8 @@
-import { type NumberField, parseNumber } from "#functions/platform/pure/number-input.ts";
+import { formatFigure, type NumberField, parseNumber } from "#functions/platform/pure/number-input.ts";
 import { scoreRules } from "#schemas/catalogue/votes/score-rules.ts";
 import type { Criterion, ScoringScale } from "#schemas/nominations/scale.ts";
 import type { AwardedPoints, SelfAssessment, ScoreLine, ScoreSheet } from "#schemas/nominations/scores.ts";
-import { type Instant, Prose } from "#schemas/primitives.ts";
+import { type Instant, type Language, pointStep, Prose, Score } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
 /** A column of the score sheet: the unit's own points, the cross-checking alliance's, or the appraiser's. */
@@ -36,15 +36,19 @@ export const maxScoreTextChars = { reached: 300, evidence: 1000, reason: 1000 } 
 export const pointsField: NumberField = { kind: "measure", unit: "điểm" };
 
 /**
- * Parses a criterion's points. Returns `missing` if blank, and `most` unless they are a whole number within the
+ * Parses a criterion's points. Returns `missing` if blank, and `most` unless they are whole or half points within the
  * criterion's maximum.
  */
 export function parsePoints(formInput: string, { most }: Pick<Criterion, "most">): number | "missing" | "most" {
   const parsed = parseNumber(formInput, pointsField);
   if (parsed.kind === "empty") return "missing";
-  const isInRange = parsed.kind === "number" && parsed.value >= 0 && parsed.value <= most;
-  return isInRange && Number.isInteger(parsed.value) ? Math.abs(parsed.value) : "most";
+  const isInRange = parsed.kind === "number" && parsed.value <= most;
+  return isInRange && Score.safeParse(parsed.value).success ? Math.abs(parsed.value) : "most";
 }
+
+/** Formats points that may not have been given yet. */
+export const formatPoints = (points: number | undefined, language: Language): string =>
+  points === undefined ? "–" : formatFigure(points, language);
 
 type SelfScoresResult = {
   readonly lines: ScoreLine[];
@@ -101,7 +105,7 @@ function parseSelfScoreLine(
 
 /** Returns the smallest difference from another party's points that requires a reason. */
 export const minDifferenceNeedingReason = ({ most }: Criterion): number =>
-  Math.floor((most * scoreRules.explanationThresholdPercent) / 100) + 1;
+  (Math.floor((most * scoreRules.explanationThresholdPercent) / (100 * pointStep)) + 1) * pointStep;
 
 /** Returns a score sheet with the cross-checker's or appraiser's points filled in. */
 export const withGivenPoints = (

@@ -1,5 +1,6 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type Fields } from "#functions/platform/forms/form.rules.ts";
+import { formatFigureForInput } from "#functions/platform/pure/number-input.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -42,9 +43,11 @@ export function selfScoreForm(language: Language, { criteria }: Pick<ScoringScal
 
 export const toSelfScoreTexts = (sheet: ScoreSheet | undefined): FieldInput =>
   Object.fromEntries(
-    (sheet?.lines ?? []).flatMap(({ criterion: { id }, self }) =>
-      (["reached", "points", "evidence"] as const).map((part) => [`${part}-${id}`, String(self[part] ?? "")]),
-    ),
+    (sheet?.lines ?? []).flatMap(({ criterion: { id }, self }) => [
+      [`reached-${id}`, self.reached],
+      [`points-${id}`, self.points === undefined ? "" : formatFigureForInput(self.points, pointsField)],
+      [`evidence-${id}`, self.evidence],
+    ]),
   );
 
 /** Returns the saved points that the scale, which may have changed since, still allows. */

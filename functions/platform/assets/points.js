@@ -4,9 +4,10 @@
   if (inputs.length === 0) return;
   const [{ form }] = inputs;
 
-  /** Returns nothing for an empty field, a fraction, or more than the criterion's maximum. */
+  /** Returns nothing for an empty field, a fraction other than a half, or more than the criterion's maximum. */
   const readPoints = ({ value, dataset }) => {
-    const points = Number(/^(\d+)(?:[.,]0{1,2})?\s*(?:điểm)?$/i.exec(value.normalize().trim())?.[1]);
+    const numeral = /^(\d+(?:[.,][05]0?)?)\s*(?:điểm)?$/i.exec(value.normalize().trim())?.[1];
+    const points = Number(numeral?.replace(",", "."));
     return points <= Number(dataset.most) ? points : undefined;
   };
 
@@ -15,7 +16,8 @@
     const total = given.reduce((sum, points) => sum + points, 0);
     const progress = form.querySelector("[data-progress]");
     // A partial sum would mislead where nothing says how many criteria it covers.
-    form.querySelector("output").value = progress || given.length === inputs.length ? total : "–";
+    const isMeaningful = progress || given.length === inputs.length;
+    form.querySelector("output").value = isMeaningful ? total.toLocaleString(document.documentElement.lang) : "–";
     if (!progress) return;
     progress.textContent = progress.dataset.progress.replace("#", given.length);
     form.querySelector(".meter rect").setAttribute("width", total);

@@ -87,7 +87,9 @@ function describeResult({ kind, facts }: NominationEvent, language: Language): O
 function describeScore({ score, formerScore }: NominationEvent["facts"], language: Language): OptionalLine {
   const messages = timelineMessages[language];
   if (score === undefined) return undefined;
-  if (formerScore === undefined) return messages.score(score);
+  // An unfinished sheet has a dash for its total.
+  const isFigure = Number.isFinite(Number(score));
+  if (formerScore === undefined) return messages.score(isFigure ? formatFigure(Number(score), language) : score);
   return messages.scoreChange(formatFigure(Number(formerScore), language), formatFigure(Number(score), language));
 }
 

@@ -36,8 +36,9 @@ export const ballotMessages = defineMessages({
     showBeside: "Hiện hồ sơ ở bên trái",
     pane: "Hồ sơ của đối tượng được chọn",
     score: (score: number) => `Điểm thẩm định: ${formatFigure(score, "vi")}/100`,
-    own: (score: number) => `Tự chấm: ${score}/100`,
-    checked: (score: number | undefined) => `Kiểm tra chéo: ${score ?? "chưa có"}`,
+    own: (score: number) => `Tự chấm: ${formatFigure(score, "vi")}/100`,
+    checked: (score: number | undefined) =>
+      `Kiểm tra chéo: ${score === undefined ? "chưa có" : formatFigure(score, "vi")}`,
     recused: "Ông/bà không bỏ phiếu cho đối tượng này, vì cùng đơn vị hoặc cùng tỉnh.",
     recusedByName: "Ông/bà không bỏ phiếu cho hồ sơ này, vì là người được đề nghị hoặc người viết hồ sơ.",
     withdrawn: "Đã rút hồ sơ: không cần cho ý kiến, và không tính vào số được chọn.",

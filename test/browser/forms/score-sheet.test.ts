@@ -21,9 +21,9 @@ it("totals the valid points as they are typed, restored and discarded", async ()
   const { page } = visit;
   await page.goto(`/nominations/${nominations.draft}/scores`);
   const saved = await readPanel(page);
-  for (const [index, text] of ["25", "12 điểm", "21", "7,5", "", "0"].entries())
+  for (const [index, text] of ["25", "12 điểm", "21", "7,5", "", "0,2"].entries())
     await page.locator("[data-most]").nth(index).fill(text);
-  const typed = ["Đã chấm 3/6 tiêu chí", "37/100 điểm"];
+  const typed = ["Đã chấm 3/6 tiêu chí", "44,5/100 điểm"];
   expect(await readPanel(page)).toEqual(typed);
 
   await page.reload();

@@ -24,7 +24,7 @@ import {
 } from "../../province-submission/province-submission.rules.ts";
 import { reviewMessages } from "../../review/review.messages.ts";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
-import { sumScoreColumn } from "../../scores/scores.rules.ts";
+import { formatPoints, sumScoreColumn } from "../../scores/scores.rules.ts";
 import { submissionFactMessages } from "../submission-facts.messages.ts";
 import { DocumentFolds, PapersCard } from "./document-folds.page.tsx";
 import { SignatureFacts } from "./dossier-parts.page.tsx";
@@ -137,7 +137,9 @@ const formatTotals = ({ lines }: Pick<ScoreSheet, "lines">, language: Language):
   (["self", "checked", "appraised"] as const)
     .flatMap((column) => {
       const total = sumScoreColumn(lines, column);
-      return total === undefined ? [] : [`${scoreMessages[language].columns[column]}: ${total}`];
+      return total === undefined
+        ? []
+        : [`${scoreMessages[language].columns[column]}: ${formatPoints(total, language)}`];
     })
     .join(" · ");
 

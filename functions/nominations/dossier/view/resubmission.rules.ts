@@ -7,6 +7,7 @@ import type { ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { filesOfVersion } from "../../documents/file-order.rules.ts";
 import { isWholeScan } from "../../documents/whole-scan.rules.ts";
+import { formatPoints } from "../../scores/scores.rules.ts";
 import type { DossierContent } from "../../submit/dossier-version.rules.ts";
 
 const comparedFields = ["nomineeName", "position", ...textFields] as const;
@@ -123,7 +124,7 @@ const listScores = ({ scores = [] }: DossierContent): string =>
   scores
     .map(
       ({ criterion, self }) =>
-        `${criterion.name}: ${[self.points ?? "–", self.reached, self.evidence].filter((part) => part !== "").join(" · ")}`,
+        `${criterion.name}: ${[formatPoints(self.points, "vi"), self.reached, self.evidence].filter((part) => part !== "").join(" · ")}`,
     )
     .join("\n");
 

@@ -5,7 +5,7 @@ import type { ScoreLine, ScoreSheet } from "#schemas/nominations/scores.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
-import { type ScoreColumn, sumScoreColumn } from "../../scores/scores.rules.ts";
+import { formatPoints, type ScoreColumn, sumScoreColumn } from "../../scores/scores.rules.ts";
 
 const formatReached = ({ reached }: ScoreLine["self"], language: Language): readonly string[] =>
   reached === "" ? [] : [`${scoreMessages[language].reachedShort}: ${reached}`];
@@ -26,9 +26,9 @@ export function ScoreTable({ award, sheet: { lines, check }, draft = false }: Ta
     (column) => column === "self" || lines.some((line) => line[column]),
   );
   const totals = {
-    self: formatTotal(lines, "self"),
-    checked: formatTotal(lines, "checked"),
-    appraised: formatTotal(lines, "appraised"),
+    self: formatTotal(lines, "self", language),
+    checked: formatTotal(lines, "checked", language),
+    appraised: formatTotal(lines, "appraised", language),
   };
   return (
     <>
@@ -66,17 +66,17 @@ export function ScoreTable({ award, sheet: { lines, check }, draft = false }: Ta
   );
 }
 
-const formatTotal = (lines: readonly ScoreLine[], column: ScoreColumn) => sumScoreColumn(lines, column) ?? "–";
+const formatTotal = (lines: readonly ScoreLine[], column: ScoreColumn, language: Language) =>
+  formatPoints(sumScoreColumn(lines, column), language);
 
-const PointsCell = ({
-  points,
-  reason = "",
-}: {
-  readonly points?: number | undefined;
-  readonly reason?: string | undefined;
-}) => (
-  <>
-    {points ?? "–"}
-    {reason !== "" && <span class="facts">{reason}</span>}
-  </>
-);
+type CellProps = { readonly points?: number | undefined; readonly reason?: string | undefined };
+
+function PointsCell({ points, reason = "" }: CellProps) {
+  const { language } = usePageContext();
+  return (
+    <>
+      {formatPoints(points, language)}
+      {reason !== "" && <span class="facts">{reason}</span>}
+    </>
+  );
+}

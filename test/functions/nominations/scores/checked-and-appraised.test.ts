@@ -110,6 +110,26 @@ it("another alliance cross-checks by link, the appraiser starts from its points,
   });
 });
 
+it("takes half points from each scorer, and writes them with a comma", async () => {
+  const lines = sampleCriteria.map((criterion, index) => ({
+    criterion,
+    self: { ...selfAssessment, points: index === 0 ? 57.5 : 40 },
+  }));
+  await deps.nominate(1, { ...scoredNomination, scoreSheet: { ...scoredNomination.scoreSheet!, lines } });
+  expect((await crossCheck(1)).page).toContain("Đơn vị tự chấm 97,5/100");
+  expect((await crossCheck(1, pointsForm("57,25", "40"))).status).toBe(422);
+  // 12 points are exactly 20% of the maximum, and 12.5 are more.
+  expect((await crossCheck(1, pointsForm("45", "40"))).page).toContain("Ghi lý do vì sao");
+  expect((await crossCheck(1, pointsForm("45,5", "40"))).status).toBe(303);
+
+  await advanceToAppraisal(1);
+  const { page } = await appraise(1);
+  expect(page).toMatch(/name="points-thanh-lap-moi"[^>]*value="45,5"/);
+  expect(page).not.toMatch(/>[^<]*\d\.5/u);
+  expect((await appraise(1, pointsForm("46", "39.5"))).status).toBe(303);
+  expect(await deps.nomination(1)).toMatchObject({ appraisedScore: 85.5, ownScore: 97.5 });
+});
+
 it("reminds a checker who has not answered once, on the working day before the deadline", async () => {
   deps.setNow("2022-10-10T03:00:00.000Z");
   await deps.nominate(3, scoredNomination);

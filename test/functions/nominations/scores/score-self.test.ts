@@ -53,7 +53,7 @@ it("a unit's self-assessment replaces the score sheet file and is hashed with th
     "points-cung-co": "35",
   });
   expect(unfinished.status).toBe(422);
-  expect(unfinished.page).toContain("số nguyên từ 0 đến 60");
+  expect(unfinished.page).toContain("phải từ 0 đến 60");
   expect((await deps.nominations.find(id))?.scoreSheet?.lines).toMatchObject([
     { self: { reached: "72" } },
     { self: { points: 35 } },

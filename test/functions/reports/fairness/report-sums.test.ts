@@ -76,7 +76,7 @@ it("keeps the totals up to date without double counting", async () => {
 it("compares self-assessed with appraised scores by province", async () => {
   const appraised = async (number: number, province: string, ownScore: number, score: number) =>
     deps.nominate(number, province, { ownScore, appraisedScore: score });
-  await appraised(1, "kon-tum", 96, 90);
+  await appraised(1, "kon-tum", 96.5, 90.5);
   await appraised(2, "kon-tum", 99, 88);
   await appraised(3, "gia-lai", 80, 83);
   await deps.nominate(4, "dak-lak", { appraisedScore: 70 });
@@ -84,7 +84,7 @@ it("compares self-assessed with appraised scores by province", async () => {
     await loadFairnessData(deps, parseFairnessPeriod(new URLSearchParams("from=2022&to=2022"), 2022)),
   );
   expect(ownScores).toMatchObject([
-    { line: { province: "Kon Tum" }, scored: 2, own: 97.5, appraised: 89, over: 8.5 },
+    { line: { province: "Kon Tum" }, scored: 2, own: 97.8, appraised: 89.3, over: 8.5 },
     { line: { province: "Gia Lai" }, scored: 1, own: 80, appraised: 83, over: -3 },
   ]);
 });
