@@ -13,7 +13,7 @@ export type WrittenRow = RowKey & {
   readonly shownAs?: "detail" | "record";
 };
 
-type OwnWrites = { isViewOnly: boolean; readonly rows: Map<string, WrittenRow> };
+type OwnWrites = { isViewOnly: boolean; isOnRecord: boolean; readonly rows: Map<string, WrittenRow> };
 
 /** A sweep writes without bound. Its earlier rows have long reached the index. */
 const maxRows = 200;
@@ -23,7 +23,7 @@ const byScope = new WeakMap<object, OwnWrites>();
 function findOwnWrites(): OwnWrites | undefined {
   const scope = getRequestScope();
   if (!scope) return undefined;
-  const found = byScope.get(scope) ?? { isViewOnly: false, rows: new Map<string, WrittenRow>() };
+  const found = byScope.get(scope) ?? { isViewOnly: false, isOnRecord: false, rows: new Map<string, WrittenRow>() };
   byScope.set(scope, found);
   return found;
 }
@@ -54,3 +54,11 @@ export function markViewOnly(): void {
 }
 
 export const isViewOnly = (): boolean => findOwnWrites()?.isViewOnly === true;
+
+/** Says that what the current request has posted is on record: it has written that, or an earlier request has. */
+export function markOnRecord(): void {
+  const found = findOwnWrites();
+  if (found) found.isOnRecord = true;
+}
+
+export const isOnRecord = (): boolean => findOwnWrites()?.isOnRecord === true;

@@ -1,4 +1,6 @@
 import { confirmDraftSent, withoutDraftId } from "#functions/platform/forms/draft.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
+import { isOnRecord } from "#functions/platform/own-writes.ts";
 import type { Audience } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
@@ -35,12 +37,19 @@ type PageSpec<Name extends string, Params = RouteParams<NoInfer<Name>>> =
       readonly for: "everyone";
       /** Accepts a multipart form with a file. */
       readonly files?: true;
+      /** A public form must not reveal whether it wrote. */
+      readonly takesAnswers?: never;
       readonly run: Run<PageRequest<Params>>;
     }
   | {
       readonly name: Name;
       readonly for: Audience;
       readonly files?: true;
+      /**
+       * Each POST answers something that another may have settled. A redirect then becomes `notRecorded`, unless the
+       * request has written a record or called `markOnRecord`.
+       */
+      readonly takesAnswers?: true;
       readonly run: Run<AuthorisedRequest<Params>>;
     }
   | {
@@ -48,12 +57,14 @@ type PageSpec<Name extends string, Params = RouteParams<NoInfer<Name>>> =
       /** For a page that shows only what belongs to the viewer, who may hold no role. */
       readonly for: "anyone-signed-in";
       readonly files?: true;
+      readonly takesAnswers?: true;
       readonly run: Run<SignedInRequest<Params>>;
     }
   | {
       readonly name: Name;
       readonly for: "link";
       readonly files?: true;
+      readonly takesAnswers?: true;
       readonly run: Run<PageRequest<Params> & { readonly token: string }>;
     };
 
@@ -102,26 +113,45 @@ function middlewaresFor<Name extends string>(spec: PageSpec<Name>): RouteMiddlew
 
 async function servePage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {
   const request = requestOf(event);
-  const reply = confirmDraftSent(request.form, await runPage(spec, event));
+  const ownRequest = buildPageRequest(spec, event);
+  const ownReply = await runPage(spec, event, ownRequest);
+  const checked = spec.takesAnswers ? await refuseFalseSuccess(ownRequest, ownReply) : ownReply;
+  const reply = confirmDraftSent(request.form, checked);
 
   const isSignedInRoute = spec.for !== "everyone" && spec.for !== "link";
   return isSignedInRoute ? trackOwnAct(event, keepFilterOnRedirect(request, reply)) : reply;
 }
 
-/** Calls the page's own function, with the request that its kind of audience gets. */
-function runPage<Name extends string>(spec: PageSpec<Name>, event: RouteEvent): Promise<Reply> {
+function buildPageRequest<Name extends string>(
+  spec: PageSpec<Name>,
+  event: RouteEvent,
+): PageRequest<RouteParams<Name>> {
   const parsed = withRouteParams<Name>(requestOf(event));
   const request = { ...parsed, form: withoutDraftId(parsed.form) };
   const secret = spec.for === "link" ? linkTokenOf(requestOf(event)) : sessionCookieOf(request);
-  const pageContext = buildPageContext(request, secret, event);
+  return { ...request, pageContext: buildPageContext(request, secret, event) };
+}
 
-  if (spec.for === "everyone") return spec.run({ ...request, pageContext });
-  if (spec.for === "link") return spec.run({ ...request, pageContext, token: secret });
+/** Calls the page's own function, with the request that its kind of audience gets. */
+function runPage<Name extends string>(
+  spec: PageSpec<Name>,
+  event: RouteEvent,
+  request: PageRequest<RouteParams<Name>>,
+): Promise<Reply> {
+  if (spec.for === "everyone") return spec.run(request);
+  if (spec.for === "link") return spec.run({ ...request, token: linkTokenOf(requestOf(event)) });
 
   const { viewer } = event;
   if (!viewer) throw new Error(`${spec.name} ran without the requireSignIn middleware`);
-  if (spec.for === "anyone-signed-in") return spec.run({ ...request, pageContext, viewer });
-  return spec.run({ ...request, pageContext, viewer, seat: admitViewer(spec.for, viewer) });
+  if (spec.for === "anyone-signed-in") return spec.run({ ...request, viewer });
+  return spec.run({ ...request, viewer, seat: admitViewer(spec.for, viewer) });
+}
+
+/** A redirect tells the user that her form counted, and deletes its draft. */
+async function refuseFalseSuccess({ method, pageContext }: PageRequest, reply: Reply): Promise<Reply> {
+  const location = reply.headers?.["location"];
+  const isFalseSuccess = method === "POST" && location !== undefined && !isOnRecord();
+  return isFalseSuccess ? await notRecorded(pageContext, location) : reply;
 }
 
 function keepFilterOnRedirect(request: Pick<ParsedRequest, "method" | "path">, reply: Reply): Reply {

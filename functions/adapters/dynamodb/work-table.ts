@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { isViewOnly, noteOwnWrites } from "#functions/platform/own-writes.ts";
+import { isViewOnly } from "#functions/platform/own-writes.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
 import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Page } from "#functions/ports/paging.ts";
@@ -10,7 +10,7 @@ import { createBatchWriter } from "./batch-writer.ts";
 import { addClaimConditions } from "./indexes/claims.ts";
 import { createIndexReader } from "./indexes/index-reader.ts";
 import { buildMemberWrites } from "./indexes/tracked-lists.ts";
-import { listWrittenRows } from "./indexes/written-rows.ts";
+import { noteCommitted } from "./indexes/written-rows.ts";
 import { isStorableKey, truncateIndexKeys } from "./key-limits.ts";
 import type { ItemKey } from "./keys.ts";
 import { encodeCursor } from "./list-cursor.ts";
@@ -190,7 +190,7 @@ export function dynamoWorkTable(TableName: string) {
       // A member row whose item never follows is harmless, so those without room go first.
       if (!hasRoom) for (const batch of splitIntoBatches(members, maxTransactionItems)) await commit(batch);
       await commit(hasRoom ? [...resolved, ...members] : resolved);
-      noteOwnWrites(listWrittenRows(writes));
+      noteCommitted(writes);
     },
   };
 }

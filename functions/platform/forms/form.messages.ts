@@ -35,6 +35,11 @@ export const formMessages = defineMessages({
     empty: "(để trống)",
     tooLateTitle: "Nội dung vừa gửi không được ghi",
     tooLate: "Việc này đã được trả lời hoặc đã khép lại trước đó. Trang này cho thấy điều đang có hiệu lực.",
+    notRecorded: {
+      changed: "Sau khi ông/bà mở trang, việc này đã được trả lời, đã thay đổi hoặc đã khép lại.",
+      answered: (name: string, at: string) => `${name} đã xử lý việc này trước, lúc ${at}.`,
+      open: "Xem điều đang có hiệu lực",
+    },
     typed: "Nội dung ông/bà đã ghi",
     sessionEnded:
       "Nội dung vừa gửi chưa được ghi, nhưng trang này vẫn giữ. Đăng nhập lại ngay dưới đây rồi gửi tiếp, không phải gõ lại.",
@@ -87,6 +92,11 @@ export const formMessages = defineMessages({
     empty: "(empty)",
     tooLateTitle: "Your form was not recorded",
     tooLate: "This had already been answered or closed. The page shows what is on record.",
+    notRecorded: {
+      changed: "This was answered, changed or closed after you opened the page.",
+      answered: (name, at) => `${name} dealt with this first, at ${at}.`,
+      open: "See what is on record",
+    },
     typed: "What you typed",
     sessionEnded:
       "Your form was not recorded, but this page keeps it. Sign in again below and send it, without typing it again.",

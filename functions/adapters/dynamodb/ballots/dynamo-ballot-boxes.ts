@@ -1,11 +1,10 @@
-import { noteOwnWrites } from "#functions/platform/own-writes.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
 import type { BallotBoxStore, CastOutcome } from "#functions/ports/votes/ballots.ts";
 import { BallotBox, EncryptedBallot, VoterMarker } from "#schemas/ballots/ballot-box.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { listWrittenRows } from "../indexes/written-rows.ts";
+import { noteCommitted } from "../indexes/written-rows.ts";
 import type { ItemKey } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildSessionWrites } from "../session-items.ts";
@@ -103,7 +102,7 @@ export function dynamoBallotBoxes(ballotTable: BallotTable, workTable: string): 
       ...sessionWrites.map((write) => toTransactItem(workTable, write)),
     ];
     await client.transact({ TransactItems });
-    noteOwnWrites(listWrittenRows(sessionWrites));
+    noteCommitted(sessionWrites);
   };
 
   /** If the condition fails, the box is returned unchanged. */

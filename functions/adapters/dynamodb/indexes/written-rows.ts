@@ -1,4 +1,4 @@
-import type { WrittenRow } from "#functions/platform/own-writes.ts";
+import { markOnRecord, noteOwnWrites, type WrittenRow } from "#functions/platform/own-writes.ts";
 import type { MailKind } from "#schemas/messaging/mail.ts";
 import { getWriteKey, type TableWrite } from "../table-writes.ts";
 import { listIndexPlaces } from "./tracked-lists.ts";
@@ -29,8 +29,21 @@ function mayRevealVote(write: TableWrite): boolean {
   return isLink ? write.put["purpose"] === "ballot" : secretMailKinds.includes(write.put["kind"]);
 }
 
+/** A POST that comes too late still sends waiting emails, and counts against a rate limit. */
+const housekeepingPartitions = /^(COOKIE#|FOLLOW-UP#|LINK#|LINKS#|MAIL#|SENT-MAILS$)/u;
+
+/** Tells the current request what it has just written to the work table. */
+export function noteCommitted(writes: readonly TableWrite[]): void {
+  noteOwnWrites(listWrittenRows(writes));
+  if (writes.some(changesRecord)) markOnRecord();
+}
+
+function changesRecord(write: TableWrite): boolean {
+  return !("check" in write) && !housekeepingPartitions.test(getWriteKey(write).PK);
+}
+
 /** Lists the rows that the writes may have put into an index, changed there or taken out of it. */
-export const listWrittenRows = (writes: readonly TableWrite[]): WrittenRow[] =>
+const listWrittenRows = (writes: readonly TableWrite[]): WrittenRow[] =>
   writes.flatMap((write): WrittenRow[] => {
     const { PK, SK } = getWriteKey(write);
     if ("check" in write || "add" in write) return [];

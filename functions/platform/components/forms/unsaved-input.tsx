@@ -4,6 +4,7 @@ import { Layout, PageHead } from "../layout.tsx";
 import { SummaryList } from "../summary-list.tsx";
 import { usePageContext } from "../use-page-context.ts";
 import { ButtonLink } from "./button.tsx";
+import { TypedTexts } from "./kept-input.tsx";
 
 type Props = { readonly form: Pick<FormState, "fields" | "input"> };
 
@@ -27,20 +28,22 @@ export function UnsavedInput({ form: { fields, input } }: Props) {
   );
 }
 
-type PageProps = Props & {
+type PageProps = {
+  /** Without it, the typed texts are shown without labels. */
+  readonly form?: Props["form"] | undefined;
   /** What happened in the meantime. */
-  readonly lead?: string;
+  readonly lead?: string | undefined;
   readonly back: { readonly href: string; readonly label: string };
 };
 
 /** Answers a submission that came too late. A redirect would lose its text and delete its draft. */
 export function UnsavedInputPage({ form, lead, back }: PageProps) {
-  const { language } = usePageContext();
+  const { language, postedForm } = usePageContext();
   const title = formMessages[language].tooLateTitle;
   return (
     <Layout title={title}>
       <PageHead title={title} lead={lead} />
-      <UnsavedInput form={form} />
+      {form ? <UnsavedInput form={form} /> : <TypedTexts form={postedForm} />}
       <ButtonLink href={back.href}>{back.label}</ButtonLink>
     </Layout>
   );
