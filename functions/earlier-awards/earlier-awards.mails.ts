@@ -5,6 +5,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isSameCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import { formatLine } from "./correction/correction.rules.ts";
 import { summariseEntry } from "./earlier-award.rules.ts";
 
@@ -63,8 +64,9 @@ export function earlierAwardMail(
   const mail = buildRoleMail(kind, `${id}-${state}`, to, `${subject}: ${nominee}`, [
     paragraph(state === "refused" && entry.source ? messages.lineRefused : intro),
     paragraph(`${summariseEntry(entry, unit)}.`),
-    ...(before
-      ? [paragraph(`Trước khi đính chính: ${formatLine(before.name, before.award, "vi", before.paper)}.`)]
+    ...(before ? [paragraph(`Trước khi đính chính: ${formatLine(before, "vi", before.paper)}.`)] : []),
+    ...(corrects && !isSameCertificateWording(corrects, corrects.before)
+      ? [paragraph(`Đính chính thành: ${formatLine({ ...corrects, name: nominee }, "vi")}.`)]
       : []),
     ...(corrects?.wholePaper && state === "waiting" ? [paragraph(aboutCorrection.wholePaper)] : []),
     ...(reason === undefined ? [] : [paragraph(messages.reason(reason))]),

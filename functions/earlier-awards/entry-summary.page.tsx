@@ -39,12 +39,12 @@ export function EntrySummary({ entry, unit }: Props) {
 
 function listCorrectionRows(entry: EarlierAward, language: Language): SummaryRow[] {
   if (!entry.corrects) return [];
-  const { before, award, salutation } = entry.corrects;
-  const name = salutation ? `${salutation} ${entry.nominee}` : entry.nominee;
+  const { before } = entry.corrects;
+  const after = { ...entry.corrects, name: entry.nominee };
   const messages = correctionMessages[language];
   return [
-    { label: messages.before, value: formatLine(before.name, before.award, language, before.paper) },
-    { label: messages.after, value: formatLine(name, award, language, before.paper && entry) },
+    { label: messages.before, value: formatLine(before, language, before.paper) },
+    { label: messages.after, value: formatLine(after, language, before.paper && entry) },
   ];
 }
 

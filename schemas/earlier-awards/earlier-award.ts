@@ -1,17 +1,9 @@
 import * as z from "zod";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
-import {
-  DecisionNumber,
-  Id,
-  Instant,
-  LocalDate,
-  NonEmptyString,
-  NonNegativeInt,
-  Salutation,
-  Slug,
-} from "../primitives.ts";
+import { DecisionNumber, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
+import { CertificateWording } from "../submissions/certificate-wording.ts";
 import { NumberAndDate } from "../submissions/submission-reference.ts";
 
 const Act = z.object({ by: Person, at: Instant, reason: NonEmptyString.optional() });
@@ -57,11 +49,11 @@ export const EarlierAward = z.object({
       line: NonNegativeInt,
       /** The code for the answer and the dossier, which for an award on paper differs from `award`. */
       award: AwardCodeSchema,
-      /** The form of address for a commendation's certificate, if a correction has set it. */
-      salutation: Salutation.optional(),
+      ...CertificateWording.shape,
       /** The line as it stood. A refused one had no award and no entry. `paper` is set if it is corrected. */
       before: z.object({
         name: NonEmptyString,
+        ...CertificateWording.shape,
         award: AwardCodeSchema.optional(),
         entryId: Id.optional(),
         paper: NumberAndDate.optional(),

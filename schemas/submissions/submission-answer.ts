@@ -10,10 +10,10 @@ import {
   NonEmptyString,
   NonNegativeInt,
   PositiveInt,
-  Salutation,
   Slug,
 } from "../primitives.ts";
 import { Account, Person } from "../registry/registry.ts";
+import { CertificateWording } from "./certificate-wording.ts";
 import type { ProvinceSubmission } from "./province-submission.ts";
 import { isSamePaper, NumberAndDate } from "./submission-reference.ts";
 
@@ -21,8 +21,7 @@ const Outcome = z.object({
   /** The index in the submission's `entries`. */
   entry: NonNegativeInt,
   name: NonEmptyString,
-  /** The form of address for a commendation's certificate, if a correction has set it. */
-  salutation: Salutation.optional(),
+  ...CertificateWording.shape,
   nomineeKind: NomineeKindSchema,
   /** Absent if it was refused. The award may differ from the proposed one. */
   granted: z.object({ award: AwardCodeSchema, earlierAwardId: Id }).optional(),

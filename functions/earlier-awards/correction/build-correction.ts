@@ -5,7 +5,8 @@ import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry, isVoided, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { DecisionNumber, Id, Salutation } from "#schemas/primitives.ts";
+import type { DecisionNumber, Id } from "#schemas/primitives.ts";
+import { type CertificateWording, pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type NumberAndDate, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { findConfirmerSeat } from "../earlier-award.rules.ts";
@@ -50,8 +51,8 @@ export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index:
 
 export type Change = NumberAndDate & {
   readonly name: string;
-  /** By default, the line keeps the one that an earlier correction set. */
-  readonly salutation?: Salutation | undefined;
+  /** By default, the line keeps what earlier corrections set. */
+  readonly certificate?: CertificateWording;
   readonly award: AwardCode;
   readonly entered: EarlierAward["entered"];
   readonly isForWholePaper?: boolean | undefined;
@@ -62,7 +63,7 @@ export type Change = NumberAndDate & {
 export async function buildCorrection(
   deps: BuildDeps,
   { submission, year, nominee, line, scope, old, earlier }: RecordedLine,
-  { name, salutation = line.salutation, award, number, date, entered, isForWholePaper, renumbers }: Change,
+  { name, certificate = line, award, number, date, entered, isForWholePaper, renumbers }: Change,
 ): Promise<EarlierAward> {
   const paper = paperIfDifferent(line.answer, { number, date });
   // Otherwise a recorder could have her own line confirmed, by confirming a friend's correction of it.
@@ -87,8 +88,13 @@ export async function buildCorrection(
       submissionId: submission.id,
       line: line.entry,
       award,
-      ...(salutation && { salutation }),
-      before: { name: line.name, ...(old && { award: line.granted?.award, entryId: old.id }), ...paper },
+      ...pickCertificateWording(certificate),
+      before: {
+        name: line.name,
+        ...pickCertificateWording(line),
+        ...(old && { award: line.granted?.award, entryId: old.id }),
+        ...paper,
+      },
       ...(isForWholePaper && (paper.paper ?? renumbers) !== undefined && { wholePaper: true }),
       ...(renumbers !== undefined && { renumbers }),
       ...(isUnchecked && { recorder: old.entered }),

@@ -17,6 +17,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Account } from "#schemas/registry/registry.ts";
+import { pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
@@ -95,9 +96,9 @@ export async function prepareCorrection(
 
 function buildOutcome(
   { id, nominee: name, nomineeKind }: EarlierAward,
-  { line, award, salutation }: NonNullable<EarlierAward["corrects"]>,
+  { line, award, ...wording }: NonNullable<EarlierAward["corrects"]>,
 ): SubmissionAnswer["outcomes"][number] {
-  return { entry: line, name, ...(salutation && { salutation }), nomineeKind, granted: { award, earlierAwardId: id } };
+  return { entry: line, name, ...pickCertificateWording(wording), nomineeKind, granted: { award, earlierAwardId: id } };
 }
 
 function markWholePaper({

@@ -11,6 +11,14 @@ export const correctionMessages = defineMessages({
     notGranted: "không được khen thưởng",
     name: "Tên đúng",
     salutation: { label: "Danh xưng trên giấy khen", hint: "Chỉ cần chọn nếu giấy khen in sai, hoặc in “Ông (Bà)”." },
+    position: {
+      label: "Chức vụ trên giấy khen",
+      hint: "Chỉ ghi nếu giấy khen in sai; không cần ghi tên đơn vị. Để trống thì in như lúc soạn quyết định.",
+    },
+    merit: {
+      label: "Thành tích trên giấy khen",
+      hint: "Chỉ ghi nếu giấy khen in sai, và ghi cả câu. Để trống thì in như lúc soạn quyết định.",
+    },
     award: "Hình thức khen thưởng đúng",
     reason: "Lý do đính chính",
     wholePaper: (count: number) => `Nếu sửa số hoặc ngày, sửa cho cả ${count} tên khác của văn bản, ghi dưới đây`,
@@ -42,6 +50,14 @@ export const correctionMessages = defineMessages({
     salutation: {
       label: "Form of address on the certificate",
       hint: "Choose one only if the certificate has the wrong one, or “Ông (Bà)”.",
+    },
+    position: {
+      label: "Position on the certificate",
+      hint: "Enter it only if the certificate has the wrong one, without the unit. Left empty, it prints as first generated.",
+    },
+    merit: {
+      label: "Merit on the certificate",
+      hint: "Enter the whole sentence, only if the certificate has the wrong one. Left empty, it prints as first generated.",
     },
     award: "Right award",
     reason: "Reason for the correction",

@@ -40,11 +40,14 @@ export function CorrectionPage({ unit, submission, line, others, isPaperOnly, fo
             label: messages.paper,
             value: isPaperOnly ? citation : <a href={routes.submission(submission.id)}>{citation}</a>,
           },
-          { label: messages.before, value: formatLine(line.name, line.granted?.award, language) },
+          { label: messages.before, value: formatLine({ ...line, award: line.granted?.award }, language) },
         ]}
       />
       <Form form={form} action={correctionPath(submission, line.entry)}>
-        <FormFields form={form} names={["name", "salutation", "award", "number", "date", "wholePaper"]} />
+        <FormFields
+          form={form}
+          names={["name", "salutation", "position", "merit", "award", "number", "date", "wholePaper"]}
+        />
         <LineList lines={others} />
         <FormFields form={form} names={["reason"]} />
         <div class="acts">

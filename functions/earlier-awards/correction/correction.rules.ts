@@ -1,3 +1,5 @@
+import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
+import { maxNameChars } from "#functions/nominations/commendation/commendation.messages.ts";
 import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { parsePaperNumber } from "#functions/nominations/province-submission/paper-number.rules.ts";
@@ -15,12 +17,15 @@ import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import type { CertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { AnsweredLine } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { readPersonName } from "#schemas/values/person-name.ts";
 import type { PaperLine } from "../earlier-award.rules.ts";
 import { correctionMessages } from "./correction.messages.ts";
 
@@ -60,15 +65,31 @@ export type CorrectedLine = {
 };
 
 /** Only the alliance's own decision has certificates. */
-export const asksSalutation = ({ submission, line, isPaperOnly }: Omit<CorrectedLine, "others">): boolean =>
-  !isPaperOnly && submission.kind === "decision" && line.nomineeKind === "individual";
+const asksCertificate = ({ submission, isPaperOnly }: CorrectedLine): boolean =>
+  !isPaperOnly && submission.kind === "decision";
+
+/** Reads what a posted form gives a line's certificate. An emptied post or merit returns to the one that was drawn. */
+export function readCertificateWording(
+  corrected: CorrectedLine,
+  { salutation, position, merit }: CertificateWording,
+  posted: URLSearchParams,
+): CertificateWording {
+  const { line } = corrected;
+  if (!asksCertificate(corrected)) return line;
+  if (line.nomineeKind === "collective") return { merit };
+
+  // The name's field drops a form of address that is typed into it.
+  const typed = readPersonName(posted.get("name") ?? "").salutation;
+  return { salutation: typed ?? salutation ?? line.salutation, position, merit };
+}
 
 /** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
 export function correctionForm(
   language: Language,
-  { submission, listed, line, others, isPaperOnly }: CorrectedLine & { readonly listed: SubmissionEntry },
+  corrected: CorrectedLine & { readonly listed: SubmissionEntry },
   today: LocalDate,
 ) {
+  const { submission, listed, line, others, isPaperOnly } = corrected;
   const { kind } = submission;
   const paper =
     kind === "decision" ? decisionFields(language, submission, today) : paperFields(language, submission, today);
@@ -81,16 +102,28 @@ export function correctionForm(
   const options = codes.map((value) => ({ value, label: getAward(value).name[language] }));
   return defineForm(language, {
     name: field.when(!isPaperOnly, name),
-    salutation: field.when(
-      asksSalutation({ submission, line, isPaperOnly }),
-      salutationField(language, messages.salutation),
-    ),
+    ...certificateFields(language, corrected),
     award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
     number: field.when(asksPaper(line), paper.number),
     date: field.when(asksPaper(line), paper.date),
     wholePaper: field.when(others.length > 0, field.checkbox({ label: messages.wholePaper(others.length) })),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),
   });
+}
+
+function certificateFields(language: Language, corrected: CorrectedLine) {
+  const { line } = corrected;
+  const messages = correctionMessages[language];
+  const asksPerson = asksCertificate(corrected) && line.nomineeKind === "individual";
+  const position = field.name({ ...messages.position, maxChars: maxNameChars });
+  const merit = field.refine(field.line({ ...messages.merit, maxChars: maxMeritChars }), (text) => ({
+    value: normaliseMerit(text) || undefined,
+  }));
+  return {
+    salutation: field.when(asksPerson, salutationField(language, messages.salutation)),
+    position: field.when(asksPerson, field.ifAbsent(line.position, field.optional(position))),
+    merit: field.when(asksCertificate(corrected), field.ifAbsent(line.merit, field.optional(merit))),
+  };
 }
 
 /** An entry holds its paper's number as printed. */
@@ -102,12 +135,21 @@ function decisionFields(language: Language, submission: ProvinceSubmission, toda
   };
 }
 
+type StatedLine = CertificateWording & { readonly name: string; readonly award?: AwardCode | undefined };
+
 export function formatLine(
-  name: string,
-  award: AwardCode | undefined,
+  { name, salutation, position, merit, award }: StatedLine,
   language: Language,
   paper?: NumberAndDate,
 ): string {
-  const line = `${name}: ${award ? getAward(award).name[language] : correctionMessages[language].notGranted}`;
-  return paper ? `${line}. ${answerMessages[language].answer(paper.number, formatShortDate(paper.date))}` : line;
+  const messages = correctionMessages[language];
+  const holder = salutation ? `${salutation} ${name}` : name;
+  return [
+    `${holder}: ${award ? getAward(award).name[language] : messages.notGranted}`,
+    position && `${messages.position.label}: ${position}`,
+    merit && `${messages.merit.label}: ${merit}`,
+    paper && answerMessages[language].answer(paper.number, formatShortDate(paper.date)),
+  ]
+    .filter(Boolean)
+    .join(". ");
 }

@@ -18,10 +18,10 @@ import type { PastAward } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import { isSameCertificateWording, pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { readPersonName } from "#schemas/values/person-name.ts";
 import { findConfirmerSeat, type PaperLine, type UnitScope } from "../earlier-award.rules.ts";
 import { earlierAwardMessages } from "../earlier-awards.messages.ts";
 import { findRecordedDuplicate, loadUnitAccess } from "../load-entries.ts";
@@ -29,13 +29,13 @@ import { describeLines, loadLinesCiting } from "../paper-lines.ts";
 import { buildCorrection, type Change, findRecordedLine, type RecordedLine } from "./build-correction.ts";
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
-import { asksPaper, asksSalutation, correctionForm, readCorrectedNumber } from "./correction.rules.ts";
+import { asksPaper, correctionForm, readCertificateWording, readCorrectedNumber } from "./correction.rules.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
 
 /** What a line says once it is corrected. */
-type Wording = Pick<Change, "award" | "date" | "name" | "number" | "salutation">;
+type Wording = Required<Pick<Change, "award" | "certificate" | "date" | "name" | "number">>;
 
 /** Saves the correction of one line of a recorded paper as a draft entry, with that paper's scan. */
 export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest): Promise<Reply> {
@@ -55,7 +55,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
       form: correctionForm(language, { ...shown, listed }, toLocalDate(deps.clock.now())),
       defaults: {
         name: line.name,
-        salutation: line.salutation,
+        ...pickCertificateWording(line),
         award: line.granted?.award ?? listed.award,
         number: submission.kind === "decision" ? String(getStandingNumber(submission).number) : answer.number,
         date: answer.date,
@@ -66,12 +66,10 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         const { name = line.name, award = line.granted?.award, number = answer.number, date = answer.date } = values;
         if (!award) throw new NotFound(`Line ${line.entry} of submission ${submission.id} has no award`);
         const { reason, wholePaper } = values;
-        // The name's field drops a form of address that is typed into it.
-        const typed = asksSalutation(shown) ? readPersonName(request.form.get("name") ?? "").salutation : undefined;
-        const salutation = typed ?? values.salutation ?? line.salutation;
+        const certificate = readCertificateWording(shown, values, request.form);
         const refuse = (error: string) => ({ errors: shown.isPaperOnly ? { number: error } : { name: error } });
 
-        const wording = { name, salutation, award, number, date };
+        const wording = { name, certificate, award, number, date };
         if (open && isResubmission(open, wording, reason)) return routes.earlierAward(open.id);
         if (open) return { ...refuse(correctionMessages[language].alreadyOpen), status: 409 };
         if (changesNothing(recorded, wording)) return refuse(correctionMessages[language].unchanged);
@@ -119,7 +117,8 @@ function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording)
 }
 
 function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {
-  const hasSameName = open.nominee === wording.name && open.corrects?.salutation === wording.salutation;
+  const hasSameName =
+    open.nominee === wording.name && isSameCertificateWording(open.corrects ?? {}, wording.certificate);
   const hasSameGrant = hasSameName && open.corrects?.award === wording.award;
   return hasSameGrant && open.entered.reason === reason && isSamePaper(open, wording);
 }
@@ -128,7 +127,7 @@ function isResubmission(open: EarlierAward, wording: Wording, reason: string): b
 function changesNothing({ line, old }: RecordedLine, wording: Wording): boolean {
   if (!old || isVoided(old)) return false;
 
-  const hasSameName = wording.name === line.name && wording.salutation === line.salutation;
+  const hasSameName = wording.name === line.name && isSameCertificateWording(line, wording.certificate);
   return hasSameName && wording.award === line.granted?.award && isSamePaper(line.answer, wording);
 }
 

@@ -332,7 +332,7 @@ const decisionMessages = defineMessages({
       send: "4. Ghi nhận quyết định",
       how: "Quyết định được ký bằng cách nào?",
       consequence:
-        "Giấy khen được ghi vào lịch sử của từng đơn vị. Sau đó không thêm được tên; muốn sửa tên, số hoặc ngày thì phải đính chính, có người thứ hai xác nhận.",
+        "Giấy khen được ghi vào lịch sử của từng đơn vị. Sau đó không thêm được tên; muốn sửa tên, chức vụ, thành tích, số hoặc ngày thì phải đính chính, có người thứ hai xác nhận.",
       act: "Ghi nhận quyết định",
       doneTitle: "Đã ghi nhận quyết định",
       nothingLeft: "Các giấy khen ở dưới đã có số và ngày; xin tải về in, nếu chưa in.",
@@ -361,7 +361,7 @@ const decisionMessages = defineMessages({
       send: "4. Record the decision",
       how: "How was it signed?",
       consequence:
-        "Its awards enter each unit’s history. No name can then be added, and a wrong name, number or date needs a correction that a second person confirms.",
+        "Its awards enter each unit’s history. No name can then be added, and a wrong name, position, merit, number or date needs a correction that a second person confirms.",
       act: "Record the decision",
       doneTitle: "The decision is recorded",
       nothingLeft: "The certificates below bear its number and date. Print them, if you have not yet.",

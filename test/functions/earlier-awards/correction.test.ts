@@ -19,6 +19,7 @@ import { searchDossiers } from "#functions/tracking/search/search-dossiers.handl
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
@@ -368,6 +369,41 @@ it.each([
   expect(readDrawnContent(body as Uint8Array)).toMatchObject({
     number: 1,
     holders: [{ name: printed, about: expect.stringContaining("Kế toán, HTX Pô Kô") }],
+  });
+});
+
+/** Corrects the first line of a decision, and returns its certificate as the page's link prints it. */
+async function rewordCertificate(paperId: string, fields: Fields) {
+  const { headers } = await openForm("lan", paperId, { name: "Lê Ánh", award: "COMMENDATION", reason, ...fields });
+  const id = headers!["location"]!.split("/").at(-1)!;
+  await act("lan", id, "send");
+  const { text: shown } = await readEntry("desk", id);
+  await act("desk", id, "confirm");
+  const { links } = parsePage(await deps.request("lan", paperId));
+  const href = links.find(({ text }) => text.startsWith("In lại giấy khen"))!.href;
+  const { body } = await deps.request("lan", paperId + href.slice(href.indexOf("?")));
+  return { shown, holder: (readDrawnContent(body as Uint8Array) as PrintedCertificates).holders[0]! };
+}
+
+it.each(["Giám đốc", "giám đốc HTX Pô Kô"])(
+  "prints a giấy khen with the corrected post %s and merit",
+  async (position) => {
+    const paperId = await commendTwo();
+    const { shown, holder } = await rewordCertificate(paperId, { position, merit: "- đã vận động 40 hộ." });
+    expect(shown).toMatch(/Đính chính thành[^]*iám đốc[^]*vận động 40 hộ/u);
+    expect(holder.about).toMatch(/^Giám đốc,? HTX Pô Kô, (?!.*Pô Kô)/u);
+    expect(holder.merit).toBe("Đã vận động 40 hộ");
+    expect(await listDifferences()).toEqual([]);
+  },
+);
+
+it("keeps a corrected post and merit through a later correction, until their fields are emptied", async () => {
+  const paperId = await commendTwo();
+  const { holder } = await rewordCertificate(paperId, { position: "Giám đốc", merit: "Đã vận động 40 hộ" });
+  expect((await rewordCertificate(paperId, { number: "2" })).holder).toEqual(holder);
+  expect((await rewordCertificate(paperId, { position: "", merit: "Đã vận động 50 hộ" })).holder).toMatchObject({
+    about: expect.stringMatching(/^Kế toán, HTX Pô Kô/u),
+    merit: "Đã vận động 50 hộ",
   });
 });
 

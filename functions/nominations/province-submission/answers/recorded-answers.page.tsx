@@ -8,6 +8,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
+import { isSameCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import {
   type AnsweredLine,
@@ -46,8 +47,10 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
   const cite = ({ number, date }: NumberAndDate) => messages.answer(number, formatShortDate(date));
 
   // A decision's new number concerns all its lines, and has a notice of its own.
-  const isAsListed = ({ entry, name, salutation }: AnsweredLine) =>
-    submission.renumbered !== undefined && !salutation && name === submission.entries[entry]?.name;
+  const isAsListed = (line: AnsweredLine) =>
+    submission.renumbered !== undefined &&
+    isSameCertificateWording(line, {}) &&
+    line.name === submission.entries[line.entry]?.name;
 
   const current = mapAnsweredLines(answers);
   const leftNames = [...current.values()].filter(({ hasLeft }) => hasLeft).map(label);

@@ -1,8 +1,12 @@
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
+import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { DecisionNumber, Salutation } from "#schemas/primitives.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
+import { findFormerName } from "#schemas/rules/registry/nominee-name.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
+import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { lowerFirst, upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
@@ -130,6 +134,20 @@ export function numberCertificates(
 
 function formatCertificatesTitle(award: string, number: DecisionNumber | undefined, code: string): string {
   return certificateMessages.title(award, `${number === undefined ? "…" : formatDocumentNumber(number)}/${code}`);
+}
+
+type Employer = { readonly unit: Organisation; readonly alliance: Organisation };
+
+/** Words the line below a person's name for her corrected post. Her unit keeps the name that the decision prints. */
+export function wordCorrectedPost(
+  { name, about = "" }: CertificateHolder,
+  { position, namesake }: Pick<Nominee, "namesake" | "position">,
+  { unit, alliance }: Employer,
+): string {
+  const formerName = findFormerName(about, unit)?.name;
+  const asDrawn = formerName === undefined ? unit : { ...unit, name: formerName, calledBefore: [unit.name] };
+  const nominee = { kind: "individual", name, position, namesake, organisationId: unit.id } as const;
+  return upperFirst(wordProvincialLine(nominee, asDrawn, alliance).about);
 }
 
 type HolderNames = {

@@ -2,17 +2,26 @@ import { Altered, NotFound } from "#functions/platform/pure/errors.ts";
 import { docxReply, pdfReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { formatSubmissionNumber } from "../province-submission.rules.ts";
-import { numberCertificates, renameHolder } from "./commendation-document.rules.ts";
+import { numberCertificates, renameHolder, wordCorrectedPost } from "./commendation-document.rules.ts";
 import { loadDrawnContent } from "./load-drawn-content.ts";
 import { blankLabel, storePaperPdf } from "./store-paper-files.ts";
 import { buildWordPaper } from "./word-paper.rules.ts";
 
 export type RedrawDeps = Pick<
   Deps,
-  "drawCertificates" | "earlierAwards" | "files" | "hasher" | "makeDocument" | "readDrawnContent" | "submissions"
+  | "drawCertificates"
+  | "earlierAwards"
+  | "files"
+  | "hasher"
+  | "makeDocument"
+  | "readDrawnContent"
+  | "registry"
+  | "submissions"
 >;
 
 /** Offers a paper in Word until it is recorded. */
@@ -44,7 +53,7 @@ export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSub
 type PrintOptions = { readonly onlyLine?: number | undefined; readonly isBorderless: boolean };
 
 /**
- * Draws a decision's certificates as its lines stand today: under its corrected number and names, and without those
+ * Draws a decision's certificates as its lines stand today: under its corrected number and wording, and without those
  * whose award was voided.
  */
 export async function printCertificates(
@@ -68,15 +77,27 @@ export async function printCertificates(
   if (!("holders" in sheets && "articles" in decision)) throw new Altered(`Submission ${id} holds other papers`);
 
   const rows = decision.appendix?.rows ?? decision.articles[0]?.awardees;
+  const reposted = printed.filter((index) => lines.get(index)?.position !== undefined);
+  const organisations = await loadEmployers(deps, submission, reposted);
   const holders = sheets.holders.flatMap((holder, index) => {
-    const listed = entries[index]?.name;
-    if (listed === undefined || !printed.includes(index)) return [];
-    return renameHolder(holder, {
-      listed,
+    const entry = entries[index];
+    if (!entry || !printed.includes(index)) return [];
+
+    const { name: corrected = entry.name, salutation, position, merit } = lines.get(index) ?? {};
+    const renamed = renameHolder(holder, {
+      listed: entry.name,
       inDecision: rows?.[index]?.name,
-      corrected: lines.get(index)?.name ?? listed,
-      salutation: lines.get(index)?.salutation,
+      corrected,
+      salutation,
     });
+    const reworded = { ...renamed, ...(merit !== undefined && { merit: wordMerit(merit) }) };
+    if (position === undefined) return reworded;
+
+    const [unit, alliance] = [entry.nominee?.organisationId, submission.allianceId].map((wanted) =>
+      organisations.find((one) => one.id === wanted),
+    );
+    if (!unit || !alliance) throw new NotFound(`Line ${index} of submission ${id} names no unit of the registry`);
+    return { ...reworded, about: wordCorrectedPost(holder, { ...entry.nominee, position }, { unit, alliance }) };
   });
   const content = numberCertificates({ ...sheets, holders, ...(isBorderless && { isBorderless }) }, standing);
   const name = [
@@ -85,4 +106,14 @@ export async function printCertificates(
     ...(isBorderless ? ["khong-vien"] : []),
   ].join("-");
   return pdfReply(await deps.drawCertificates(content), `${name}.pdf`);
+}
+
+/** Loads the units of some lines, and their alliance. */
+async function loadEmployers(
+  { registry }: RedrawDeps,
+  { allianceId, entries }: ProvinceSubmission,
+  lines: readonly number[],
+): Promise<Organisation[]> {
+  const unitIds = lines.flatMap((line) => entries[line]?.nominee?.organisationId ?? []);
+  return unitIds.length === 0 ? [] : await registry.findOrganisations([...new Set([allianceId, ...unitIds])]);
 }
