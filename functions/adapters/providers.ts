@@ -9,6 +9,7 @@ export * from "./providers/ballots.ts";
 export * from "./providers/calendar.ts";
 export * from "./providers/decisions.ts";
 export * from "./providers/documents.ts";
+export * from "./providers/format-marker.ts";
 export * from "./providers/mail.ts";
 export * from "./providers/maintenance.ts";
 export * from "./providers/nominations.ts";

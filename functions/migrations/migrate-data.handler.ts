@@ -132,6 +132,7 @@ export const handler = deploymentStep(
     name: "migrate-data",
     input: MigrateDataInput,
     output: MigrateDataOutput,
+    runsDuringUpgrade: true,
     run: inject(dependencies, migrateData),
   }),
   { plan: planDeployment },

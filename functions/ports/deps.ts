@@ -84,6 +84,7 @@ export type Deps = {
   readonly checkpoints: CheckpointStore;
   readonly clock: Clock;
   readonly dataFormat: DataFormatStore;
+  readonly readFormatMarker: DataFormatStore["readMarker"];
   readonly calendar: CalendarStore;
   readonly decisions: DecisionStore;
   readonly hasher: Hasher;

@@ -17,6 +17,7 @@ import {
   reportIssues,
   tryCdk,
 } from "./deployment/command-line.ts";
+import { commitFormat } from "./deployment/commit-format.ts";
 import { setStackPolicy, type DeployedStack } from "./deployment/deployed-stack.ts";
 import { exitUnlessVerified } from "./deployment/find-identity.ts";
 import { findStack, mailStackName, outputsOf, productStackName, type StackOutputs } from "./deployment/find-stack.ts";
@@ -75,6 +76,7 @@ async function deploy(): Promise<void> {
   await deployMailStack(appContext);
   if (upgrade) {
     await upgradeProductStack(appContext, upgrade);
+    reportIssues(await commitFormat(deployer));
   } else {
     await createProductStack(appContext);
     await change("cloudformation:SetStackPolicy", setStackPolicy);

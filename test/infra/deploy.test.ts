@@ -262,6 +262,8 @@ describe("a deployment", () => {
   });
 });
 
+const formatCommit = ["Invoke", expect.stringMatching(/migrate-data.+"action":"commit"/u) as string];
+
 describe("an upgrade", () => {
   it.each([
     ["24cf0d7", "keys", 1, "The migration may sign with new keys"],
@@ -279,7 +281,14 @@ describe("an upgrade", () => {
         `suy-ton previousFormat=${format}`,
       ],
     });
-    expect(aws.changes).toEqual([["SetStackPolicy", stackPolicy]]);
+    expect(aws.changes).toEqual([["SetStackPolicy", stackPolicy], formatCommit]);
+  });
+
+  it("that may not repeat the format's commit names the permission, and succeeds if the site opens", async () => {
+    haveDeployed();
+    aws.denied = "InvokeFunction";
+    const { status, said } = await deploy(requiredSettings);
+    expect([status, said]).toEqual([0, expect.stringContaining("lacks the permission lambda:InvokeFunction")]);
   });
 
   it("that would lose a table stops, also in two steps", async () => {
@@ -368,6 +377,7 @@ describe("a restored table", () => {
         { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } },
       ],
       ["UpdateTable", { TableName, DeletionProtectionEnabled: true }],
+      formatCommit,
     ]);
     expect((await deploy(attach)).status).toBe(0);
   });

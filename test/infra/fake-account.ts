@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { basename } from "node:path";
 import { text } from "node:stream/consumers";
@@ -49,7 +49,7 @@ export const aReadyAccount = () => ({
   resources: Object.entries(physicalIds).map(([id, physicalId]) => ({ id, physicalId, type: "" })),
   runningExecutions: [] as string[],
   canDelete: () => Promise.resolve(true),
-  /** Where Lambda's Invoke API is served. */
+  /** Where Lambda's Invoke API is served. Without it, an invocation only counts as a change. */
   invokeUrl: "",
   guardDutyError: "",
   guardDutyMessage: "",
@@ -82,6 +82,7 @@ export const aRestoredTable = () => ({
 });
 
 const physicalIds = {
+  FunctionsMigrateDataFunction0A1B2C3D: "migrate-data",
   KeysRecordsC94E819F: "records-key",
   TablesWorkA9C913B7: "own-table",
   WebsiteRoutesNestedStackRoutesNestedStackResource17E635ED: "nested",
@@ -231,11 +232,25 @@ const respond = async (
   }
 };
 
+function recordInvocation(aws: AccountState, call: string, response: ServerResponse): void {
+  if (aws.denied === "InvokeFunction") {
+    response.writeHead(403, { "x-amzn-errortype": "AccessDeniedException" }).end("{}");
+    return;
+  }
+  aws.changes.push(["Invoke", call]);
+  response.end("{}");
+}
+
 /** Serves, on a loopback port, the AWS calls that `deploy` and `trial` make, and the deployed pages. */
 export const startFakeAccount = async (state: () => AccountState) => {
   const server = createServer((request, response) => {
     void text(request).then(async (body) => {
-      if (request.url?.endsWith("/invocations")) {
+      const isInvocation = request.url?.endsWith("/invocations");
+      if (isInvocation && state().invokeUrl === "") {
+        recordInvocation(state(), `${request.url} ${body}`, response);
+        return;
+      }
+      if (isInvocation) {
         await forwardRequest(state().invokeUrl, request, Buffer.from(body), response);
         return;
       }

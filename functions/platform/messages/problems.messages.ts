@@ -58,6 +58,11 @@ export const problemMessages = defineMessages({
         kept: "Những gì đã lưu vẫn an toàn. Nội dung vừa gửi có thể chưa được ghi.",
         next: "Chờ một phút rồi thử lại. Gửi hai lần không làm việc đó được ghi hai lần.",
       },
+      upgrading: {
+        title: "Hệ thống đang nâng cấp",
+        kept: "Những gì đã lưu vẫn an toàn. Trong lúc nâng cấp, hệ thống không ghi nội dung nào.",
+        next: "Chờ khoảng mười phút rồi thử lại. Tệp đã tải lên sẽ vào hồ sơ sau khi nâng cấp xong.",
+      },
       unexpected: {
         title: "Trang này gặp trục trặc",
         kept: "Những gì đã lưu vẫn an toàn. Hệ thống đã ghi nhận sự cố để khắc phục.",
@@ -120,6 +125,11 @@ export const problemMessages = defineMessages({
         title: "The system is busy",
         kept: "Your saved data is safe. Your last form may not have been recorded.",
         next: "Wait a minute and try again. Submitting twice does not record anything twice.",
+      },
+      upgrading: {
+        title: "The system is being upgraded",
+        kept: "Your saved data is safe. Nothing is recorded during the upgrade.",
+        next: "Try again in about ten minutes. A file that you have uploaded reaches its dossier after the upgrade.",
       },
       unexpected: {
         title: "Something went wrong",

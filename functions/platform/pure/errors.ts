@@ -37,3 +37,8 @@ export class TooLarge extends Error {
 export class Unavailable extends Error {
   override readonly name = "Unavailable";
 }
+
+/** The data does not have this release's format yet. It keeps the name `Unavailable`, which the state machines retry. */
+export class UpgradeRunning extends Unavailable {
+  override readonly message = "An upgrade has not yet committed this release's data format";
+}

@@ -107,6 +107,7 @@ export const handler = deploymentStep(
     name: "load-registry",
     input: LoadRegistryInput,
     output: LoadedRegistryCounts,
+    runsDuringUpgrade: true,
     run: (file, written) =>
       inject(dependencies, loadRegistry)({ ...file, ignoredKeys: listIgnoredKeys(written, file) }),
   }),

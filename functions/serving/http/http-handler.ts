@@ -1,7 +1,7 @@
 import middy from "@middy/core";
 import type { APIGatewayProxyEventV2, Context } from "aws-lambda";
 import { withLogContext } from "#functions/platform/logger.ts";
-import { Unavailable } from "#functions/platform/pure/errors.ts";
+import { Unavailable, UpgradeRunning } from "#functions/platform/pure/errors.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { Id } from "#schemas/primitives.ts";
@@ -10,6 +10,7 @@ import { logInvocation } from "../middleware/log-invocation.ts";
 import { mapErrors, type ErrorFormat } from "../middleware/map-errors.ts";
 import type { RouteEvent, RouteMiddleware } from "../middleware/route-event.ts";
 import { policyHeaders, securityHeaders } from "../middleware/security-headers.ts";
+import { isUpgradeRunning } from "../running-upgrade.ts";
 import { toHttpResponse, type HttpResponse } from "./http-response.ts";
 import { toApiReply } from "./problem-details.ts";
 import { withWrittenCookie } from "./written-cookie.ts";
@@ -34,8 +35,8 @@ type Route = {
 const timeoutMarginMs = 400;
 
 /**
- * Wraps a route in what all routes share: logging, security headers, error mapping, a timeout and
- * the request cache.
+ * Wraps a route in what all routes share: logging, security headers, error mapping, a timeout, the
+ * refusal during an upgrade and the request cache.
  *
  * The route's own middlewares are a second, inner chain. Middy's timeout covers only a chain's
  * handler, and an early response skips the chain's `after` hooks. Nested, a hanging session lookup
@@ -59,6 +60,8 @@ export function httpHandler(route: Route): HttpHandler {
     .use(policyHeaders())
     .use(mapErrors(errors))
     .handler(async (event: APIGatewayProxyEventV2, context: Context) => {
+      if (await isUpgradeRunning()) throw new UpgradeRunning();
+
       const reply = await withRequestCache(() =>
         withWrittenCookie(event, remembersWrites, () => inner(event, context)),
       );

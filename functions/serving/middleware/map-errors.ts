@@ -3,7 +3,7 @@ import type { APIGatewayProxyEventV2 } from "aws-lambda";
 import { ActDonePage } from "#functions/platform/act-done.page.tsx";
 import type { KeptInput } from "#functions/platform/forms/kept-input.rules.ts";
 import { keepInput } from "#functions/platform/forms/kept-input.ts";
-import { InvalidInput } from "#functions/platform/pure/errors.ts";
+import { InvalidInput, UpgradeRunning } from "#functions/platform/pure/errors.ts";
 import { minimalPageContext, type PageContext } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { parseCookies, parseHttpEvent } from "#functions/platform/request.ts";
@@ -24,6 +24,8 @@ export type ErrorFormat = "negotiated" | "json";
 type Mapping = {
   readonly status: number;
   readonly problem: Problem;
+  /** The code that a program gets, if the page tells more than it needs. */
+  readonly code?: Problem;
 };
 
 const mappingByErrorName: Readonly<Record<string, Mapping>> = {
@@ -37,6 +39,8 @@ const mappingByErrorName: Readonly<Record<string, Mapping>> = {
   Unavailable: { status: 503, problem: "unavailable" },
 };
 
+const upgrading: Mapping = { status: 503, problem: "upgrading", code: "unavailable" };
+
 const unexpected: Mapping = { status: 500, problem: "unexpected" };
 
 /** Turns anything thrown into a response. The error's name decides the status. */
@@ -47,7 +51,9 @@ export function mapErrors(format: ErrorFormat): middy.MiddlewareObj<APIGatewayPr
       const mapping = findMapping(error);
 
       const wantsJson = format === "json" || prefersJson(event.headers["accept"]);
-      const reply = wantsJson ? problemDetails(mapping.status, mapping.problem) : await errorPage(event, mapping);
+      const reply = wantsJson
+        ? problemDetails(mapping.status, mapping.code ?? mapping.problem)
+        : await errorPage(event, mapping);
 
       const retryAfter = mapping.status === 503 && { "retry-after": String(retryAfterSeconds) };
       request.response = toHttpResponse({ ...reply, headers: { ...reply.headers, ...retryAfter } }, event);
@@ -57,6 +63,7 @@ export function mapErrors(format: ErrorFormat): middy.MiddlewareObj<APIGatewayPr
 
 function findMapping(error: unknown): Mapping {
   if (!(error instanceof Error)) return unexpected;
+  if (error instanceof UpgradeRunning) return upgrading;
   return mappingByErrorName[error.name] ?? unexpected;
 }
 

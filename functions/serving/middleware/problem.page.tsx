@@ -22,6 +22,7 @@ export type Problem =
   | "altered"
   | "too-large"
   | "unavailable"
+  | "upgrading"
   | "unexpected";
 
 type Props = {
@@ -42,7 +43,7 @@ export function ProblemPage({ problem, input, loss }: Props) {
   const { language } = usePageContext();
   const messages = problemMessages[language];
   const { title, kept, next } = messages.problems[problem];
-  const isOurFailure = problem === "unavailable" || problem === "unexpected";
+  const isOurFailure = problem === "unavailable" || problem === "upgrading" || problem === "unexpected";
 
   return (
     <Layout title={title}>

@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { manifest } from "#functions/manifest.ts";
 import { readInvocationError } from "#infra/lambda/invocation-error.ts";
-import { pendingMigrations } from "#schemas/runtime/data-format.ts";
+import { currentDataFormat } from "#schemas/runtime/data-format.ts";
 import { createAccess } from "../access.ts";
 import { startDynamodb } from "../emulators/dynamodb/start-dynamodb.ts";
 import type { Emulator } from "../emulators/emulator.ts";
@@ -73,7 +73,7 @@ export async function startVerificationHost(
   const access = createAccess(loadOrCreateSecret(folder.path), functions);
   const folderState = await prepareFolder(folder.path, access, env);
   // Verification needs the current format but must not upgrade anything, so it migrates a copy of the database.
-  const needsMigration = pendingMigrations(folderState).length > 0;
+  const needsMigration = folderState.format < currentDataFormat;
   if (needsMigration && (env[endpointVariables.dynamodb] ?? "") !== "") {
     throw new StartFailure(
       `the external table still has data format ${folderState.format}: start the host once to migrate it, then verify`,

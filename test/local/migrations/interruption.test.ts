@@ -4,12 +4,11 @@ import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { manifest } from "#functions/manifest.ts";
-import { createAwsCaller } from "#infra/local/aws-call.ts";
-import { type Host, startHost } from "#infra/local/host/host.ts";
-import { localConfig } from "#infra/local/host/local-config.ts";
+import { startHost } from "#infra/local/host/host.ts";
 import { currentDataFormat, formatMarkerKey, migrations } from "#schemas/runtime/data-format.ts";
 import { spawnHostProcess, hostCommands } from "../host/spawn-host-process.ts";
 import { readFormatMarker, unpackOldFolder, readRows } from "./old-folder.ts";
+import { setTableMarker } from "./table-marker.ts";
 
 const start = (dataDir: string) =>
   startHost({ dataDir, port: 0, env: {}, functions: { MigrateData: manifest.MigrateData } });
@@ -30,20 +29,6 @@ const comparableRows = (data: string) =>
             isSigned: (stamp ?? signature) !== undefined,
           },
     );
-
-const setTableMarker = (host: Host, format: number) =>
-  createAwsCaller({ url: host.endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, host.access)(
-    "PutItem",
-    {
-      TableName: localConfig.tables.work,
-      Item: {
-        PK: { S: formatMarkerKey.PK },
-        SK: { S: formatMarkerKey.SK },
-        format: { N: String(format) },
-        writtenBy: { S: "9.1.0" },
-      },
-    },
-  );
 
 let uninterrupted: ReturnType<typeof comparableRows>;
 beforeAll(async () => {

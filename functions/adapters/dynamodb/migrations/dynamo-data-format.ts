@@ -1,12 +1,13 @@
 import * as z from "zod";
 import type { DataFormatStore, MigrationOptions } from "#functions/ports/migrations.ts";
-import { FormatMarker, formatMarkerKey, type TableMigrationName } from "#schemas/runtime/data-format.ts";
+import { formatMarkerKey, type TableMigrationName } from "#schemas/runtime/data-format.ts";
 import { registryLayoutKey } from "#schemas/runtime/tables.ts";
 import { affiliateAccounts } from "./affiliate-accounts.ts";
 import { claimUniqueValues } from "./claim-unique-values.ts";
 import { copyAmendedLines } from "./copy-amended-lines.ts";
 import { countOpenNominations } from "./count-open-nominations.ts";
 import { followAnswers } from "./follow-answers.ts";
+import { formatMarkerReader } from "./format-marker.ts";
 import { indexAddresses } from "./index-addresses.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
@@ -85,7 +86,7 @@ export const dynamoDataFormat = (
     readonly scanner: TableScanner;
   },
 ): DataFormatStore => ({
-  readMarker: () => deps.table.get(FormatMarker, formatMarkerKey),
+  readMarker: formatMarkerReader(deps.table),
   writeMarker: (marker) => deps.table.write([{ put: { ...formatMarkerKey, ...marker } }]),
   detectFormat: async () => {
     if (await deps.table.get(z.object({}), registryLayoutKey)) return 2;
