@@ -1,9 +1,9 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { decisionDetailMessages } from "#functions/decisions/record/decision.messages.ts";
 import { formatProposalOutcome } from "#functions/nominations/dossier/submission-facts.messages.ts";
-import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
+import { formatStoppedClock } from "#functions/nominations/turn/pause.messages.ts";
 import { describeTurn } from "#functions/nominations/turn/turn.messages.ts";
 import { type Turn, isPlainWait } from "#functions/nominations/turn/turn.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -17,7 +17,6 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
@@ -73,7 +72,10 @@ function describeProgress(nomination: ListedNomination, turn: Turn | undefined, 
   if (hasEndedWithUnit(nomination)) return messages.endedWithUnit;
   if (ending !== undefined) return messages.endings[ending];
   if (isFrozen(nomination)) return messages.onHold;
-  if (isBlocked(nomination)) return `${formatBlock(nomination, language)}.`;
+
+  const stopped = formatStoppedClock(nomination, language);
+  if (stopped !== undefined) return `${stopped}.`;
+
   const stage = route[current]?.name;
   const place =
     state === "returned" || stage === undefined

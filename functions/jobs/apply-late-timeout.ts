@@ -4,8 +4,8 @@ import { findCoveringSession } from "#functions/nominations/stages/waiting.rules
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 
 /**
@@ -20,7 +20,7 @@ export async function applyLateTimeout(
   const { id, visit, due } = nomination;
   const now = deps.clock.now();
   if (due === undefined || now <= due) return nomination;
-  if (isBlocked(nomination) || awaitsRunningVote(nomination, unfinished)) return nomination;
+  if (isClockStopped(nomination) || awaitsRunningVote(nomination, unfinished)) return nomination;
 
   const stage = await deps.nominations.findStage(id, visit);
   if (!stage || stage.answer || isUpToDate(nomination, stage, now)) return nomination;

@@ -5,11 +5,12 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/serving/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
 import { hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
 import { sendLostNotice } from "./send-lost-notice.ts";
-import { isEarlyTimeout, isHolderExcused } from "./timeout.rules.ts";
+import { isEarlyTimeout } from "./timeout.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [
@@ -42,7 +43,7 @@ export async function awaitRevision(
 
   const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail({ ...facts, unit }, input.visit));
   if (isEarlyTimeout(nomination, stage, deps.clock.now())) {
-    if (!isHolderExcused(nomination)) await sendLostNotice(deps, mails);
+    if (!findPause(nomination)) await sendLostNotice(deps, mails);
     return { parked: true };
   }
 

@@ -15,11 +15,12 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { planCouncilWait } from "#schemas/rules/council-day.rules.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { sendLostNotice } from "./send-lost-notice.ts";
-import { isEarlyTimeout, isHolderExcused } from "./timeout.rules.ts";
+import { isEarlyTimeout } from "./timeout.rules.ts";
 import { parkTaskToken } from "./wait.ts";
 
 const dependencies = [
@@ -41,7 +42,7 @@ export async function openStage(deps: StepDeps, input: OpenStageInput): Promise<
   const { nomination, stage } = wait;
   if (isEarlyTimeout(nomination, stage, deps.clock.now())) {
     // The sweep tells the holder and finds a vacant seat, but only this step asks for a check of the scores.
-    if (!isHolderExcused(nomination)) await sendLostNotice(deps, await buildScoreCheckMails(deps, nomination));
+    if (!findPause(nomination)) await sendLostNotice(deps, await buildScoreCheckMails(deps, nomination));
     return { parked: true };
   }
 

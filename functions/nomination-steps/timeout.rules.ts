@@ -4,9 +4,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
-import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
+import { findPause, findPausedDeadline } from "#schemas/rules/pauses.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 
 type OverdueStage = {
@@ -41,7 +40,7 @@ export function decideTimeout({ nomination, stage, turn, listedIn }: OverdueStag
   const endsAt = graceEndsAt > lapsesAt ? graceEndsAt : lapsesAt;
   const hasTimeLeft = now < endsAt;
   const until = hasTimeLeft ? endsAt : dueAfterWorkingDays(now, 1);
-  const hasMissedDeadline = !lacksPlace(nomination);
+  const hasMissedDeadline = findPausedDeadline(nomination) !== "last-day";
   if (hasMissedDeadline && stage.escalations === 0) return { act: "escalate", until, due };
 
   const isSubmissionPending = isWaiting(nomination.press);
@@ -53,8 +52,6 @@ export function decideTimeout({ nomination, stage, turn, listedIn }: OverdueStag
 
 /** Whether a waiting step runs again after a timeout at which nobody is late. It must then repeat no request. */
 export function isEarlyTimeout(nomination: Nomination, stage: StageRecord, now: Instant): boolean {
-  const isLate = stage.escalations > 0 && stage.due <= now && !isHolderExcused(nomination);
+  const isLate = stage.escalations > 0 && stage.due <= now && !findPause(nomination);
   return stage.hasTimedOut === true && !isLate;
 }
-
-export const isHolderExcused = (nomination: Nomination): boolean => isBlocked(nomination) || lacksPlace(nomination);

@@ -8,7 +8,7 @@ import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { isPaused } from "#functions/who-may-act/asked/task.rules.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatLongDate, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
@@ -88,7 +88,7 @@ function describeCurrentStep(view: NominationView): Omit<TrackStage, "title"> {
 function getCurrentStepState(view: NominationView): TrackStage["state"] {
   if (isViewersTurn(view)) return "yours";
   if (isAlarming(view.trace?.stall)) return "stalled";
-  return isBlocked(view.nomination) ? "held" : "current";
+  return isClockStopped(view.nomination) ? "held" : "current";
 }
 
 function isViewersTurn({ nomination, trace, is }: NominationView): boolean {

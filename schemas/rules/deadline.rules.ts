@@ -13,7 +13,7 @@ import type { Season } from "../registry/registry.ts";
 import { endOfDay, toLocalDate } from "../values/dates.ts";
 import { type DeadlineExtension, isMoreTime, type WaitHistory } from "../values/wait.ts";
 import { dueOfWait, dueAfterWorkingDays, workingDayStart } from "../values/working-days.ts";
-import { lacksPlace } from "./no-place.rules.ts";
+import { findPausedDeadline, type PauseFields } from "./pauses.rules.ts";
 import { isProvincial } from "./provincial.rules.ts";
 
 /** A wait for one party. */
@@ -69,14 +69,12 @@ export function deadlineFacts(wait: Wait, now: Instant): DeadlineFacts {
 }
 
 /** The fields of a nomination that determine its wait. List queries return all of them. */
-export type WaitingNomination = Pick<
-  Nomination,
-  "allianceId" | "award" | "current" | "decisionId" | "due" | "holder" | "route" | "since" | "state" | "wait"
->;
+export type WaitingNomination = PauseFields &
+  Pick<Nomination, "allianceId" | "award" | "current" | "decisionId" | "due" | "route" | "since">;
 
 /**
  * Returns the deadline facts of a submitted nomination's current wait, without any further read.
- * Undefined for a draft or a closed nomination. The caller checks whether it is on hold.
+ * Undefined for a draft or a closed nomination, and while a pause stops its clock.
  *
  * @example
  * const facts = nominationDeadline(nomination, clock.now());
@@ -85,8 +83,12 @@ export type WaitingNomination = Pick<
 export function nominationDeadline(nomination: WaitingNomination, now: Instant): DeadlineFacts | undefined {
   const { state, since, due, wait } = nomination;
   if (due === undefined || state === "draft" || state === "closed") return undefined;
+
+  const paused = findPausedDeadline(nomination);
+  if (paused === "stopped") return undefined;
+
   const facts = deadlineFacts({ ...wait, party: awaitedParty(nomination), since, due }, now);
-  if (lacksPlace(nomination)) return { ...facts, isOverdue: false, reminders: [], lapsesAt: due };
+  if (paused === "last-day") return { ...facts, isOverdue: false, reminders: [], lapsesAt: due };
 
   // Nobody stands above a province's reviewer in the province's own season.
   const isFinal = facts.party === "reviewer" && isProvincial(nomination);

@@ -7,8 +7,8 @@ import type { Seat } from "../registry/registry.ts";
 import { toLocalDate } from "../values/dates.ts";
 import { findUndecidedSince } from "../values/wait.ts";
 import { deskSeat } from "../work/obligation.ts";
-import { findBlock, awaitsUnblocking, blocksDecision } from "./blocks.rules.ts";
-import { lacksPlace } from "./no-place.rules.ts";
+import { awaitsUnblocking, blocksDecision } from "./blocks.rules.ts";
+import { findPause, isClockStopped, isPause, type PausedDeadline, pauses } from "./pauses.rules.ts";
 import { awaitsVote } from "./registry/cluster.rules.ts";
 
 /** A cluster's vote that has passed on is listed for the desk, although its leader can still open it. */
@@ -24,7 +24,6 @@ export function toOpenCount(nomination: ListedNomination): OpenCount | undefined
   const stage = route[current]?.name;
   if (!holder || !stage || state === "closed" || state === "draft") return undefined;
 
-  const block = findBlock(nomination);
   const due = findStageDue(nomination);
   const seat = awaitedSeat(nomination, holder);
   return {
@@ -36,9 +35,9 @@ export function toOpenCount(nomination: ListedNomination): OpenCount | undefined
     placeId: state === "returned" ? allianceId : seat.organisationId,
     clusterId: stage === "cluster-vote" ? nomination.clusterId : undefined,
     since: toLocalDate(nomination.since),
-    due: due === undefined || block || wait?.isPausedForScore ? undefined : toLocalDate(due),
-    mark: toMark(block, nomination),
-    blockedId: awaitsUnblocking(nomination) ? nomination.id : undefined,
+    due: due === undefined || isClockStopped(nomination) ? undefined : toLocalDate(due),
+    mark: toMark(nomination),
+    blockedId: awaitsUnblocking(nomination) || nomination.proposedScore ? nomination.id : undefined,
     decisionId: nomination.decisionId,
     remindedOn: wait?.remindedAt?.length ? wait.remindedAt.map(toLocalDate) : undefined,
     heldSince: wait?.heldSince,
@@ -53,11 +52,13 @@ export function findStageDue(nomination: ListedNomination): Instant | undefined 
   return due && publishedUntil && publishedUntil > due ? publishedUntil : due;
 }
 
-function toMark(block: ReturnType<typeof findBlock>, nomination: ListedNomination): OpenCount["mark"] {
-  if (block === "hold") return "held";
-  if (block) return block;
-  if (lacksPlace(nomination)) return "no-place";
-  if (nomination.blocMeeting) return "meeting";
+/** A meeting's record can be confirmed whatever keeps a ballot from opening, but not while the clock is stopped. */
+function toMark(nomination: ListedNomination): OpenCount["mark"] {
+  if (nomination.blocMeeting && !isClockStopped(nomination)) return "meeting";
+
+  const pause = findPause(nomination);
+  if (pause) return pause === "hold" ? "held" : pause;
+
   const isUndecided = findUndecidedSince(nomination.wait) !== undefined;
   return isUndecided ? "undecided" : undefined;
 }
@@ -65,6 +66,18 @@ function toMark(block: ReturnType<typeof findBlock>, nomination: ListedNominatio
 export const sumCounts = (counts: readonly Pick<OpenCount, "count">[]): number =>
   counts.reduce((sum, { count }) => sum + count, 0);
 
+/** What their pause does to the deadline of a counter's nominations. Undefined if they have none. */
+export function findCountDeadline({ mark }: Pick<OpenCount, "mark">): PausedDeadline | undefined {
+  const pause = mark === "held" ? "hold" : mark;
+  return pause !== undefined && isPause(pause) ? pauses[pause].deadline : undefined;
+}
+
+/** Whether a pause excuses the holder of a counter's nominations. */
+export const isCountPaused = (count: Pick<OpenCount, "mark">): boolean => findCountDeadline(count) !== undefined;
+
+export const isCountStopped = (count: Pick<OpenCount, "mark">): boolean => findCountDeadline(count) === "stopped";
+
+/** A block also changes index keys and keeps a decision from being signed. For deadlines, call `isCountStopped`. */
 export const isCountBlocked = ({ mark }: Pick<OpenCount, "mark">): boolean => mark === "held" || mark === "duplicate";
 
 /** One blocked name keeps a whole decision from being signed. */
@@ -77,7 +90,7 @@ export const isDecisionBlocked = (decision: Decision, counts: readonly OpenCount
   );
 
 export const isCountOverdue = ({ due, mark }: OpenCount, now: Instant): boolean =>
-  mark !== "no-place" && due !== undefined && due < toLocalDate(now);
+  findCountDeadline({ mark }) !== "last-day" && due !== undefined && due < toLocalDate(now);
 
 /** A dispatch is stored as a review, but only a submission advances it. */
 export const awaitsReview = ({ awaited }: OpenCount): boolean =>

@@ -22,8 +22,8 @@ export type VoteConditions = {
   readonly seats: readonly PersonRole[];
   /** Set for a cluster that is too small for a secret ballot, but takes no member because it has voted. */
   readonly canOnlyMeet?: boolean | undefined;
-  /** The score of a dossier in its bloc is being corrected. */
-  readonly awaitsScore?: boolean | undefined;
+  /** The dossier in its bloc whose score is being corrected. */
+  readonly corrected?: ListedNomination | undefined;
   /** The session that is voting on it, or is about to deliver its result. */
   readonly session: SessionSummary | undefined;
 };

@@ -1,5 +1,5 @@
-import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
+import { formatPause } from "#functions/nominations/turn/pause.messages.ts";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -77,8 +77,8 @@ export function DecisionsPage({ groups, blocked, nextPages, nextSeasons, result,
               <ul>
                 {blocked.map((one) => (
                   <li>
-                    <a href={routes.nomination(one.id)}>{labelNominee(one.nominee)}</a>
-                    {`, ${getAward(one.award).name[language]}: ${formatBlock(one, language)}`}
+                    <a href={routes.nomination(one.id)}>{labelNominee(one.nominee)}</a>,{" "}
+                    {getAward(one.award).name[language]}: {formatPause(one, language)}
                   </li>
                 ))}
               </ul>

@@ -3,10 +3,12 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { returnedHolder, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
 import { wasRemindedToday } from "#functions/work/stalls/help.rules.ts";
 import { loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { type PersonRole, Seat } from "#schemas/registry/registry.ts";
 import { hasNoReminderLeft } from "#schemas/rules/deadline.rules.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { loadHeldNominations } from "../board/holders/holder-queue.ts";
@@ -57,11 +59,12 @@ export async function remindOfOverdue(
   const now = deps.clock.now();
   const seat = parseHolder(holder);
   const limit = seat ? maxReminded.ofSeat : maxReminded.ofUnits;
+  const mayRemindUnit = (one: Nomination) => !wasRemindedToday(one, now) && !hasNoReminderLeft(one, now);
   const overdue = await loadHeldNominations(deps, {
     seat,
     scope,
     isOverdueOnly: true,
-    isWanted: (one) => seat !== undefined || !(wasRemindedToday(one, now) || hasNoReminderLeft(one, now)),
+    isWanted: (one) => !findPause(one) && (seat !== undefined || mayRemindUnit(one)),
     limit,
   });
   const counts =

@@ -6,8 +6,8 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked, type BlockFields } from "#schemas/rules/blocks.rules.ts";
-import { isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { isCountStopped } from "#schemas/rules/open-counts.rules.ts";
+import { findPause, isClockStopped, type PauseFields } from "#schemas/rules/pauses.rules.ts";
 import {
   matchesSearch,
   normaliseForSearch,
@@ -67,7 +67,7 @@ export const matchesCount = (
   (stage === "" || toFilterStage(count) === stage) &&
   (allianceIds?.includes(count.allianceId) ?? true) &&
   (!overdueOnly || count.isLate) &&
-  (!frozenOnly || isCountBlocked(count));
+  (!frozenOnly || isCountStopped(count));
 
 export const isFiltered = (filter: DeskFilter): boolean =>
   filter.season !== "" ||
@@ -81,8 +81,8 @@ export const matchesProvince = (province: string, text: string): boolean =>
   matchesSearch(province, text) || normaliseProvince(province) === normaliseProvince(text);
 
 /** Whether the stored due date has passed, which selects what to load. Only the turn says whether anybody is late. */
-export const isPastStoredDue = (nomination: BlockFields & Pick<ListedNomination, "due">, now: Instant): boolean =>
-  nomination.due !== undefined && nomination.due < now && !isBlocked(nomination);
+export const isPastStoredDue = (nomination: PauseFields & Pick<ListedNomination, "due">, now: Instant): boolean =>
+  nomination.due !== undefined && nomination.due < now && !isClockStopped(nomination);
 
 /** Returns the keys of the seats whose holder matches the name filter. */
 export function seatKeysByHolderName(
@@ -108,7 +108,9 @@ export function matchesDeskFilter(
   { named = new Set(), sessions = [] }: FilterRecords = {},
 ): boolean {
   const { seats = [], deadline } = findInterruption(nomination, sessions, now);
-  const mayBeLate = isPastStoredDue(nomination, now) || deadline?.isOverdue === true;
+  // The deadline of a correction is on the corrected dossier, which may be another.
+  const awaitsCorrection = findPause(nomination) === "score";
+  const mayBeLate = isPastStoredDue(nomination, now) || deadline?.isOverdue === true || awaitsCorrection;
   const mayHaveNamedHolder = [...listPossibleSeats(nomination), ...seats].some((seat) => named.has(seatKey(seat)));
   const currentStage = nomination.state === "returned" ? "returned" : nomination.route[nomination.current]?.name;
   return (
@@ -117,7 +119,7 @@ export function matchesDeskFilter(
     matchesProvince(nomination.province, province) &&
     (matchesSearch(nomination.nominee.name, name) || mayHaveNamedHolder) &&
     (!overdueOnly || mayBeLate) &&
-    (!frozenOnly || isBlocked(nomination))
+    (!frozenOnly || isClockStopped(nomination))
   );
 }
 
@@ -126,8 +128,7 @@ function findInterruption(
   sessions: readonly SessionSummary[],
   now: Instant,
 ): Partial<Interruption> {
-  const mayBeInterrupted =
-    isBlocked(nomination) || nomination.proposedScore !== undefined || sessions.some(({ state }) => state === "tied");
+  const mayBeInterrupted = isClockStopped(nomination) || sessions.some(({ state }) => state === "tied");
   if (!mayBeInterrupted) return {};
   return findTurn(selectTurnFacts(nomination, { sessions, decisions: [] }), now)?.interruption ?? {};
 }

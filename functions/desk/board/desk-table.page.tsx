@@ -1,12 +1,10 @@
 import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
-import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
-import { TurnNote } from "#functions/nominations/turn/turn.page.tsx";
+import { PauseTag, TurnNote } from "#functions/nominations/turn/turn.page.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -48,8 +46,7 @@ export function DeskTable({ rows }: Props) {
                 describeRowProblems(row, language).map((problem) => <span class="facts">{problem}</span>)}
             </td>
             <td>
-              {isBlocked(row.nomination) && <StateTag shape="pause" text={formatBlock(row.nomination, language)} />}{" "}
-              <DueCell row={row} />
+              <PauseTag nomination={row.nomination} /> <DueCell row={row} />
             </td>
           </tr>
         ))}

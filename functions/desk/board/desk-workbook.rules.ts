@@ -1,11 +1,10 @@
-import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
+import { formatPause, formatStoppedClock } from "#functions/nominations/turn/pause.messages.ts";
 import { describeTurn } from "#functions/nominations/turn/turn.messages.ts";
 import { isPlainWait } from "#functions/nominations/turn/turn.rules.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Sheet } from "#schemas/documents/workbook.ts";
 import type { Language } from "#schemas/primitives.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { stageTitle, describeRowProblems, nameHoldingOffice } from "./desk-row.rules.ts";
@@ -55,6 +54,10 @@ export function buildDeskSheet(rows: readonly DeskRow[], pageContext: PageContex
 
 /** Says what a row waits for, unless that is the plain work of its stage. */
 function explainWait({ nomination, wait: { turn } }: DeskRow, language: Language): string[] {
-  if (isBlocked(nomination)) return [formatBlock(nomination, language)];
-  return turn && !isPlainWait(turn) ? [describeTurn(nomination, turn, language)] : [];
+  const stopped = formatStoppedClock(nomination, language);
+  if (stopped !== undefined) return [stopped];
+  if (turn && !isPlainWait(turn)) return [describeTurn(nomination, turn, language)];
+
+  const pause = formatPause(nomination, language);
+  return pause === undefined ? [] : [pause];
 }

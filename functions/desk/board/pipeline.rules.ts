@@ -2,7 +2,7 @@ import type { MarkRuns } from "#functions/platform/pure/marks.ts";
 import { type HeldCount, isUndecided } from "#functions/work/stalls/held-counts.rules.ts";
 import { getStageRule, nationalStageNames, type StageName } from "#schemas/catalogue/stages.ts";
 import type { Language } from "#schemas/primitives.ts";
-import { sumCounts, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { sumCounts, isCountStopped } from "#schemas/rules/open-counts.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { toFilterStage } from "./desk-filter.rules.ts";
 import { deskMessages } from "./desk.messages.ts";
@@ -29,7 +29,7 @@ export const buildPipeline = (
     const here = counts.filter((count) => toFilterStage(count) === stage);
     const overdue = sumCounts(here.filter(({ isLate }) => isLate));
     const undecided = sumCounts(here.filter(isUndecided));
-    const held = sumCounts(here.filter(isCountBlocked));
+    const held = sumCounts(here.filter(isCountStopped));
     return {
       title: formatPileTitle(stage, here, language),
       notes: [

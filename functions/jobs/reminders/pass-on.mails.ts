@@ -4,7 +4,6 @@ import {
   nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
-  withoutDueDate,
   buildDossierRow,
 } from "#functions/nominations/dossier/nomination.mails.ts";
 import { buildMail, toMailId } from "#functions/platform/mails/envelope.mails.ts";
@@ -16,7 +15,6 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { standInPath, signingSeat } from "#schemas/work/obligation.ts";
 
@@ -60,10 +58,6 @@ export type PassOnNotice = {
   readonly due: Instant;
 };
 
-/** A dossier on hold has no deadline running; the missed one is the objection's. */
-const factsBlock = (context: NominationMailContext) =>
-  nominationFactsBlock(isBlocked(context.nomination) ? withoutDueDate(context) : context);
-
 export const holdWithSharedId = (mail: Mail, id: string, row: NoticeRow): Mail =>
   holdForDigest({ ...mail, id: toMailId(`${id}-${mail.to.personId}`) }, row);
 
@@ -77,7 +71,7 @@ export const passedOnMail = (context: NominationMailContext, { id, party, due }:
       `Hồ sơ chậm, ${describeOutcome(party)}: ${context.nomination.nominee.name}`,
       [
         paragraph(`${nominatorTexts[party](formatDay(due))} Ông/bà không cần làm gì thêm.`),
-        factsBlock(context),
+        nominationFactsBlock(context),
         nominationPageButton(context, "Xem hồ sơ"),
       ],
     ),
@@ -97,7 +91,7 @@ export const takeOverMail = (context: NominationMailContext, { id, due }: PassOn
         paragraph(
           "Hồ sơ dưới đây đã quá hạn và người được giao chưa làm. Với vai trò quản trị viên, ông/bà có thể chuyển nơi khác thẩm định, mở phiên bỏ phiếu, lập quyết định hoặc trả lời ý kiến phản đối. Các hồ sơ cùng chờ việc này có trong danh sách.",
         ),
-        factsBlock(context),
+        nominationFactsBlock(context),
         {
           kind: "button",
           label: "Mở danh sách hồ sơ",

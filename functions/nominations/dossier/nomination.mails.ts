@@ -16,6 +16,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation, Person, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { getStageTitles, isAppraisedOfficeDossier, isOfficeDossier } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -64,9 +65,14 @@ export const nominationFactsBlock = ({ nomination, season }: NominationMailConte
     { label: "Hình thức khen thưởng", value: awardName(nomination) },
     { label: "Đợt xét", value: season.name },
     ...(stage ? [{ label: "Bước hiện tại", value: getStageTitles(stage, nomination).title.vi }] : []),
-    ...(nomination.due && nomination.state !== "closed" ? [{ label: "Hạn", value: formatDueDate(nomination) }] : []),
+    ...(hasRunningDeadline(nomination) ? [{ label: "Hạn", value: formatDueDate(nomination) }] : []),
   ],
 });
+
+/** The end of a pause moves the stored day, so no email may name it meanwhile. */
+export function hasRunningDeadline(nomination: Nomination): boolean {
+  return nomination.due !== undefined && nomination.state !== "closed" && !isClockStopped(nomination);
+}
 
 /** Removes the due date from an email's context, for when it is not the recipient's or is already stated. */
 export function withoutDueDate(context: NominationMailContext): NominationMailContext {
@@ -192,8 +198,13 @@ const enteredFromPaper =
   "Cán bộ Liên minh đã nhập hồ sơ này từ hồ sơ giấy của đơn vị. Nếu đơn vị không gửi hồ sơ đó, xin rút đề nghị ở trang hồ sơ.";
 
 /** A vote's deadline is for its opening, and its result comes later. */
-const describeNextAct = ({ route, current }: Nomination): string =>
-  isVoteStage(route[current]?.name) ? "Nơi nhận tổ chức bỏ phiếu" : "Liên minh trả lời";
+function describeNextAct(nomination: Nomination): string {
+  if (isClockStopped(nomination)) return "Hồ sơ đang tạm dừng, nên chưa tính hạn trả lời.";
+
+  const { route, current } = nomination;
+  const act = isVoteStage(route[current]?.name) ? "Nơi nhận tổ chức bỏ phiếu" : "Liên minh trả lời";
+  return `${act} chậm nhất vào ${formatDueDate(nomination)}.`;
+}
 
 /** In a province's own season, the writer may be its only reviewer. */
 const describeOwnPart = ({ nomination, to }: NominationMailContext): string =>
@@ -205,7 +216,7 @@ const describeOwnPart = ({ nomination, to }: NominationMailContext): string =>
 export const submittedMail = (context: NominationMailContext, holder: string, version: number): Mail =>
   buildNominationMail(context, "submitted", String(version), `Đã nhận hồ sơ: ${context.nomination.nominee.name}`, [
     paragraph(
-      `Hồ sơ đã được nộp và chuyển tới ${holder}. ${describeNextAct(context.nomination)} chậm nhất vào ${formatDueDate(context.nomination)}. ${describeOwnPart(context)}; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
+      `Hồ sơ đã được nộp và chuyển tới ${holder}. ${describeNextAct(context.nomination)} ${describeOwnPart(context)}; khi có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.`,
     ),
     ...(isPaperDossier(context.nomination) && context.to.id !== context.nomination.writing?.personId
       ? [paragraph(enteredFromPaper)]
@@ -213,6 +224,9 @@ export const submittedMail = (context: NominationMailContext, holder: string, ve
     nominationFactsBlock(withoutDueDate(context)),
     nominationPageButton(context, "Xem hồ sơ đang ở đâu"),
   ]);
+
+const noDeadlineYet =
+  "Hồ sơ đang tạm dừng xét, nên chưa tính hạn nộp lại. Khi hết tạm dừng, hệ thống sẽ gửi thư báo hạn.";
 
 /** Builds the email that lists what an officer must correct in a returned dossier. */
 export function returnedMail(
@@ -226,13 +240,15 @@ export function returnedMail(
     ...ofWhole,
     ...ofParts.map(({ slot, reason }) => `${slot ? slots[slot].vi : "Nội dung khai"}: ${reason}`),
   ]);
-  const lastChance = describeLastChance(nomination, unit, "vi");
+  const isStopped = isClockStopped(nomination);
+  const when = isStopped ? "đang tạm dừng xét" : `hạn ${formatShortDueDate(nomination)}`;
+  const lastChance = isStopped ? noDeadlineYet : describeLastChance(nomination, unit, "vi");
   return buildNominationMail(
     context,
     "returned",
     // Somebody who works for both units needs the new deadline too.
     merger === undefined ? String(stageSeq) : `${stageSeq}-${nomination.eventCount}`,
-    `Cần bổ sung hồ sơ, hạn ${formatShortDueDate(nomination)}: ${nomination.nominee.name}`,
+    `Cần bổ sung hồ sơ, ${when}: ${nomination.nominee.name}`,
     [
       ...(merger === undefined ? [] : [paragraph(`${merger}. Đơn vị nhận sáp nhập làm tiếp hồ sơ này.`)]),
       paragraph("Hồ sơ được trả lại để bổ sung. Mọi nội dung và tệp đã nộp vẫn được giữ nguyên."),
@@ -257,6 +273,6 @@ const buildReferenceRow = ({ nomination, season }: NominationMailContext): MailR
   detail: `${awardName(nomination)} · ${season.name}`,
   notes: [
     ...(nomination.reference === undefined ? [] : [`Mã hồ sơ: ${nomination.reference}`]),
-    `Hạn: ${formatDueDate(nomination)}`,
+    ...(hasRunningDeadline(nomination) ? [`Hạn: ${formatDueDate(nomination)}`] : []),
   ],
 });

@@ -1,7 +1,6 @@
 import { isVoteStage, type StageName } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination, Nomination, ReturnReason } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 
@@ -35,7 +34,7 @@ export function listReasonsAbout(nomination: Nomination, isEdited: (slot: Return
 
 /** The last day on which a returned dossier can be resubmitted. A hold has none, because its end moves that day. */
 export function findLapseDay(nomination: ListedNomination): LocalDate | undefined {
-  if (nomination.state !== "returned" || isBlocked(nomination)) return undefined;
+  if (nomination.state !== "returned") return undefined;
   const lapsesAt = nominationDeadline(nomination, nomination.since)?.lapsesAt;
   return lapsesAt === undefined ? undefined : toLocalDate(lapsesAt);
 }

@@ -1,11 +1,7 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
-import type { Language } from "#schemas/primitives.ts";
-import { type BlockFields, findBlock } from "#schemas/rules/blocks.rules.ts";
 
 export const freezeMessages = defineMessages({
   vi: {
-    mark: "Tạm dừng xét",
-    duplicate: "Bị trùng, chờ xử lý",
     kinds: {
       complaint: "Đơn thư khiếu nại, tố cáo",
       inspection: "Thanh tra, kiểm tra",
@@ -57,8 +53,6 @@ export const freezeMessages = defineMessages({
     },
   },
   en: {
-    mark: "On hold",
-    duplicate: "Duplicate, to be resolved",
     kinds: {
       complaint: "Complaint",
       inspection: "Inspection",
@@ -105,7 +99,3 @@ export const freezeMessages = defineMessages({
     links: { freeze: "Put on hold", lift: "Resume", refuse: "Refuse the award", proposal: "See the proposed refusal" },
   },
 });
-
-/** The mark that lists show in place of a blocked nomination's deadline. */
-export const formatBlock = (nomination: BlockFields, language: Language): string =>
-  freezeMessages[language][findBlock(nomination) === "duplicate" ? "duplicate" : "mark"];

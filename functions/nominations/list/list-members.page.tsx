@@ -3,12 +3,11 @@ import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.messages.ts";
-import { formatBlock } from "../eligibility/freeze.messages.ts";
 import { bySheetMessages } from "../people-list/people-list.messages.ts";
+import { formatPause } from "../turn/pause.messages.ts";
 import { listMessages } from "./list.messages.ts";
 import { displayedState } from "./nomination-groups.rules.ts";
 
@@ -23,7 +22,7 @@ export function ListMembers({ members }: { readonly members: readonly ListedNomi
       return [formatCurrentEnding(member, language), formatAmendedBy(member, language)]
         .filter((part) => part !== undefined)
         .join(". ");
-    return isBlocked(member) ? formatBlock(member, language) : listMessages[language].states[state];
+    return formatPause(member, language) ?? listMessages[language].states[state];
   };
   const [usual] = [...Map.groupBy(members, describe)].toSorted(([, a], [, b]) => b.length - a.length);
   return (

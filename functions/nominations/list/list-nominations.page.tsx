@@ -14,8 +14,8 @@ import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, isInForce } from "#schemas/values/dates.ts";
@@ -23,8 +23,8 @@ import { formatAmendedBy, formatCurrentEnding } from "../dossier/nomination.mess
 import { submissionFactMessages } from "../dossier/submission-facts.messages.ts";
 import { RouteDots } from "../dossier/view/route-dots.page.tsx";
 import { UnlistedNotice } from "../dossier/view/unlisted.page.tsx";
-import { formatBlock } from "../eligibility/freeze.messages.ts";
 import { describeTurn } from "../turn/turn.messages.ts";
+import { PauseTag } from "../turn/turn.page.tsx";
 import type { Turn } from "../turn/turn.rules.ts";
 import { listMessages } from "./list.messages.ts";
 import { locatedMessages } from "./located.messages.ts";
@@ -143,7 +143,7 @@ function WaitingDossiers(props: Props) {
 function WaitingTag({ nomination, turn }: { readonly nomination: ListedNomination; readonly turn: Turn | undefined }) {
   const pageContext = usePageContext();
   const { language } = pageContext;
-  if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
+  if (isClockStopped(nomination)) return <PauseTag nomination={nomination} />;
 
   const isLate = turn?.deadline !== undefined && isMissed(turn.deadline.due, pageContext);
   return isLate ? <StateTag shape="alert" text={listMessages[language].late} /> : null;
@@ -220,8 +220,8 @@ function describeDeadline(nomination: ListedNomination, props: Props): string | 
   const pageContext = usePageContext();
   const { language } = pageContext;
   const turn = props.turns.get(nomination.id);
-  // A block has its own tag.
-  if (turn && isBlocked(nomination)) return undefined;
+  // A stopped clock has its own tag.
+  if (turn && isClockStopped(nomination)) return undefined;
   if (turn && !turn.deadline) return describeTurn(nomination, turn, language);
 
   const due = turn?.deadline?.due ?? nomination.due;
@@ -244,7 +244,7 @@ function describeState(
     return { state: isHeld ? "done" : "waiting", stateLabel: formatCurrentEnding(nomination, language) };
   }
 
-  const badge = isBlocked(nomination) ? <StateTag shape="pause" text={formatBlock(nomination, language)} /> : undefined;
+  const badge = isClockStopped(nomination) ? <PauseTag nomination={nomination} /> : undefined;
   if (isDraftOfHeldAward(nomination, props)) return { state: "waiting", stateLabel: messages.alreadyHeld, badge };
 
   const stateLabel = messages.states[state];

@@ -14,9 +14,8 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { formatCurrentEnding } from "../dossier/nomination.messages.ts";
-import { formatBlock } from "../eligibility/freeze.messages.ts";
+import { formatPause } from "../turn/pause.messages.ts";
 import { listMessages } from "./list.messages.ts";
-import { displayedState } from "./nomination-groups.rules.ts";
 
 type Names = { readonly organisations: readonly Organisation[] };
 
@@ -139,13 +138,12 @@ const rankPlace = (nomination: Nomination): number =>
 function describePlace(nomination: Nomination, language: Language): string {
   const { state, route, current } = nomination;
   if (state === "closed") return formatCurrentEnding(nomination, language);
-  if (isBlocked(nomination)) return formatBlock(nomination, language);
 
-  const messages = listMessages[language];
-  if (displayedState(nomination) === "no-place") return messages.states["no-place"];
+  const pause = formatPause(nomination, language);
+  if (pause !== undefined) return pause;
 
   const stage = route[current]?.name;
   return state === "returned" || stage === undefined
-    ? messages.returned
+    ? listMessages[language].returned
     : getStageTitles(stage, nomination).title[language];
 }

@@ -7,6 +7,7 @@ import {
   awardName,
   buildNominationMail,
   formatDueDate,
+  hasRunningDeadline,
   nameDraftOrList,
   type NominationMailContext,
 } from "../dossier/nomination.mails.ts";
@@ -49,10 +50,10 @@ export function listSubmittedMail(
   const left = members.filter(({ state }) => state === "draft");
   const subject = buildReceiptSubject(count, left.length);
 
-  const due = formatDueDate(context.nomination);
+  const { nomination } = context;
   const received = [
     `Hồ sơ của ${count} người trong danh sách đã được nộp và chuyển tới ${holder}.`,
-    ...(due === "" ? [] : [`Liên minh trả lời chậm nhất vào ${due}.`]),
+    ...(hasRunningDeadline(nomination) ? [`Liên minh trả lời chậm nhất vào ${formatDueDate(nomination)}.`] : []),
     "Khi hồ sơ của ai có kết quả hoặc cần bổ sung, hệ thống sẽ gửi thư.",
   ];
   return buildListMail(context, { kind: count === 0 ? "not-submitted" : "submitted", listId, subject }, [

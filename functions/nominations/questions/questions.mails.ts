@@ -6,9 +6,10 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import {
   awardName,
-  formatDueDate,
-  nominationFactsBlock,
   buildNominationMail,
+  formatDueDate,
+  hasRunningDeadline,
+  nominationFactsBlock,
   type NominationMailContext,
   nominationPageButton,
   withoutDueDate,
@@ -40,11 +41,17 @@ export const questionAskedMail = (
       { kind: "list", items: [question.text] },
       { kind: "button", label: "Trả lời", url: link },
       paragraph(
-        `Viết vài câu là đủ; không cần tài khoản. Hồ sơ không bị trả lại, ông/bà không phải nộp lại gì. Xin trả lời sớm: người thẩm định phải có ý kiến chậm nhất ${formatDueDate(facts.nomination)}.`,
+        `Viết vài câu là đủ; không cần tài khoản. Hồ sơ không bị trả lại, ông/bà không phải nộp lại gì. ${askForEarlyAnswer(facts)}`,
       ),
       nominationFactsBlock(withoutDueDate(facts)),
     ],
   );
+
+function askForEarlyAnswer({ nomination }: NominationMailContext): string {
+  return hasRunningDeadline(nomination)
+    ? `Xin trả lời sớm: người thẩm định phải có ý kiến chậm nhất ${formatDueDate(nomination)}.`
+    : "Xin trả lời sớm.";
+}
 
 /** Builds the email that sends the unit's or office's answer to the person who asked. */
 export const questionAnsweredMail = (

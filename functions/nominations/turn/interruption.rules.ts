@@ -6,7 +6,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { awaitsUnblocking, isDuplicate } from "#schemas/rules/blocks.rules.ts";
 import { deadlineFacts, objectionDeadline } from "#schemas/rules/deadline.rules.ts";
-import { stopsHolder } from "#schemas/values/wait.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { administratorSeat, type Deadline, deskSeat } from "#schemas/work/obligation.ts";
@@ -15,6 +15,8 @@ import { isSecondScorer } from "../scores/correction/score-correction.rules.ts";
 /** Other work that a stage must wait for. Its task and the dossier's turn both read it. */
 export type Interruption = {
   readonly kind: "duplicate" | "freeze" | "objection" | "other-awardee" | "refusal" | "score" | "tie" | "vote-obstacle";
+  /** The dossier whose score is being corrected. Its whole bloc waits, so it may be another than the interrupted one. */
+  readonly subject?: ListedNomination;
   /** It belongs to the first in which somebody may act. Empty if an earlier release did not store who was asked. */
   readonly seats: readonly Seat[];
   /** Set if only those holders may act who were sent a link. */
@@ -94,12 +96,17 @@ export function findScoreCorrection(nomination: ListedNomination, now: Instant):
   const due = dueAfterWorkingDays(since, scoreCorrectionWorkingDays);
   return {
     kind: "score",
-    seats: [{ role: "reviewer", organisationId: allianceId }, deskSeat, administratorSeat],
+    subject: nomination,
+    seats: listScoreConfirmerSeats(allianceId),
     excludesOwnCase: true,
     isSecondPerson: (person) => isSecondScorer(nomination, person),
     since,
     deadline: deadlineFacts({ party: "score-confirmer", since, due }, now),
   };
+}
+
+export function listScoreConfirmerSeats(allianceId: string): Seat[] {
+  return [{ role: "reviewer", organisationId: allianceId }, deskSeat, administratorSeat];
 }
 
 /** A freeze lasts as long as an inquiry outside the system, so it has no deadline. */
@@ -119,14 +126,14 @@ export function describeBlockedDecision({ openedAt }: Decision): Interruption {
  * must remove the obstacle or end the dossier, by the stage's deadline. The sweep moves a bloc's dossier to its reviewer.
  */
 export function findVoteObstacle(
-  { holder, since, wait }: ListedNomination,
+  nomination: ListedNomination,
   stageDeadline: Deadline | undefined,
 ): Interruption | undefined {
-  if (!stopsHolder(wait) || holder?.role !== "cluster-voter") return undefined;
+  if (findPause(nomination) !== "vote-obstacle") return undefined;
 
   // The administrators have this task from the start, so it never passes on.
   const deadline = stageDeadline && { ...stageDeadline, passesOn: undefined };
-  return { ...decidedByDesk, kind: "vote-obstacle", since, deadline };
+  return { ...decidedByDesk, kind: "vote-obstacle", since: nomination.since, deadline };
 }
 
 /** Finds the tie that a chair has been asked to break. It interrupts every dossier on the vote's list. */

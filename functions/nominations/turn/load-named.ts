@@ -49,7 +49,7 @@ async function loadSeat(
   offices: readonly PersonRole[] | undefined,
 ) {
   const { clock, registry } = deps;
-  const { askedIds, excludesOwnCase, isSecondPerson } = interruption;
+  const { subject = nomination, askedIds, excludesOwnCase, isSecondPerson } = interruption;
   const today = toLocalDate(clock.now());
 
   const loadHolder = async (role: PersonRole) => {
@@ -59,7 +59,7 @@ async function loadSeat(
     ]);
     if (!person) return [];
 
-    const isBarred = seats !== undefined && (await isBarredAtDesk(deps, nomination, { person, seats }));
+    const isBarred = seats !== undefined && (await isBarredAtDesk(deps, subject, { person, seats }));
     const mayAct = !isBarred && (isSecondPerson?.(person) ?? true);
     return [{ person, role, isAsked: mayAct && (askedIds?.includes(person.id) ?? true) }];
   };

@@ -2,8 +2,8 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
-import { formatBlock } from "../eligibility/freeze.messages.ts";
 import { isFrozen } from "../eligibility/freeze.rules.ts";
+import { formatPause } from "./pause.messages.ts";
 import type { Turn } from "./turn.rules.ts";
 
 export const turnMessages = defineMessages({
@@ -63,7 +63,7 @@ export const turnMessages = defineMessages({
 export function describeTurn(nomination: ListedNomination, { waitsFor, session }: Turn, language: Language): string {
   const messages = turnMessages[language];
   const { published, wait } = nomination;
-  if (waitsFor === "hold" && !isFrozen(nomination)) return formatBlock(nomination, language);
+  if (waitsFor === "hold" && !isFrozen(nomination)) return formatPause(nomination, language) ?? messages.hold;
   if (waitsFor === "vote" && wait?.returnedMeetingId !== undefined) return messages.returnedMeeting;
   if (waitsFor !== "ballots" && waitsFor !== "publication") return messages[waitsFor];
 

@@ -5,17 +5,18 @@ import type { OpenCount } from "#schemas/nominations/stage.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { Organisation, Seat } from "#schemas/registry/registry.ts";
-import { blocksDecision, findBlock, isBlocked } from "#schemas/rules/blocks.rules.ts";
+import { blocksDecision, findBlock } from "#schemas/rules/blocks.rules.ts";
 import { nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { awaitedSeat, findStageDue, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { findPause, findPausedDeadline, isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { findRevisingOfficeSeat } from "#schemas/rules/provincial.rules.ts";
 import { lacksCluster } from "#schemas/rules/registry/cluster.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { administratorSeat, type Deadline, deskSeat } from "#schemas/work/obligation.ts";
 import type { VoteConditions } from "#schemas/work/work-records.ts";
 import { isListedIn } from "../lifecycle/listing.rules.ts";
-import { isBlocAwaitingScore } from "../scores/correction/score-correction.rules.ts";
+import { findBlocCorrection } from "../scores/correction/score-correction.rules.ts";
 import { lacksBloc } from "../stages/desk-actions.rules.ts";
 import { findCoveringSession, isOnList } from "../stages/waiting.rules.ts";
 import { findDecisionStep, leaderSeats, withPassingOn } from "./decision-step.rules.ts";
@@ -26,6 +27,7 @@ import {
   findTie,
   findVoteObstacle,
   type Interruption,
+  listScoreConfirmerSeats,
 } from "./interruption.rules.ts";
 
 /** What an open nomination can wait for. The API publishes these codes. */
@@ -75,10 +77,15 @@ export type NamedTurn = {
   readonly people: readonly NamedPerson[];
 };
 
+type VoteFacts = Pick<VoteConditions, "corrected" | "session"> & {
+  /** Stands in for `corrected` where that was not loaded. */
+  readonly isMarkedForScore?: boolean;
+};
+
 /** A nomination does not change when a vote opens or its decision moves on, so those records overrule it. */
 export type TurnFacts = {
   readonly nomination: ListedNomination;
-  readonly vote?: Pick<VoteConditions, "awaitsScore" | "session"> | undefined;
+  readonly vote?: VoteFacts | undefined;
   readonly decision?: Decision | undefined;
   readonly isDecisionBlocked?: boolean | undefined;
   /** Set for a reader who may not see the session, because a tie is part of an unannounced result. */
@@ -90,7 +97,7 @@ export type TurnRecords = {
   readonly sessions: readonly SessionSummary[];
   readonly decisions: readonly Decision[];
   readonly counts?: readonly OpenCount[];
-  /** The nominations whose score is being corrected. Without them, the stored mark tells of a pause. */
+  /** The nominations whose score is being corrected. Without them, a turn knows of the pause but not who must end it. */
   readonly corrected?: readonly ListedNomination[];
 };
 
@@ -100,8 +107,9 @@ export function selectTurnFacts(
   { sessions, decisions, counts = [], corrected }: TurnRecords,
 ): TurnFacts {
   const session = findCoveringSession(nomination, sessions);
-  const isPaused = corrected ? isBlocAwaitingScore(nomination, corrected) : nomination.wait?.isPausedForScore;
-  const vote = { session, awaitsScore: isPaused };
+  const vote = corrected
+    ? { session, corrected: findBlocCorrection(nomination, corrected) }
+    : { session, isMarkedForScore: findPause(nomination) === "score" };
   const decision = decisions.find(({ id }) => id === nomination.decisionId);
   return { nomination, vote, decision, isDecisionBlocked: decision && isDecisionBlocked(decision, counts) };
 }
@@ -125,9 +133,13 @@ function findInterruption(
 ): Interruption | undefined {
   if (waitsFor === "hold") return findOwnInterruption(facts, now);
   if (waitsFor === "other-awardee") return facts.decision && describeBlockedDecision(facts.decision);
-  if (waitsFor === "score") return findScoreCorrection(facts.nomination, now);
+  if (waitsFor === "score") return findScoreCorrection(findCorrected(facts), now);
   if (waitsFor === "vote") return findVoteObstacle(facts.nomination, deadline);
   return facts.hidesTie ? undefined : findTie(session, now);
+}
+
+function findCorrected({ nomination, vote }: TurnFacts): ListedNomination {
+  return nomination.proposedScore ? nomination : (vote?.corrected ?? nomination);
 }
 
 /** The turn of the stage's own work. An interruption stops its clock, and leaves its seat the same. */
@@ -189,7 +201,8 @@ function findVoteTurn({ nomination, vote }: TurnFacts, now: Instant): Turn {
 /** A correction stops its whole bloc, except for the dossiers that a running vote or a meeting has taken. */
 export function awaitsScore({ nomination, vote }: TurnFacts): boolean {
   if (nomination.proposedScore) return true;
-  return vote?.awaitsScore === true && !vote.session && !nomination.blocMeeting;
+  if (!vote || vote.session || nomination.blocMeeting) return false;
+  return vote.corrected !== undefined || vote.isMarkedForScore === true;
 }
 
 function findOpeningSubject(nomination: ListedNomination, now: Instant): WaitSubject {
@@ -217,9 +230,11 @@ function findStoredSeat(nomination: ListedNomination): Seat | undefined {
 
 /** Lists the seats whose turn it can be unless there is a tie, so that a caller can read them early, in one batch. */
 export function listPossibleSeats(nomination: ListedNomination): Seat[] {
-  const awaitsDesk = isBlocked(nomination) || nomination.wait?.voteObstacle !== undefined;
-  const unblockers = awaitsDesk ? [deskSeat, administratorSeat, ...(nomination.refusal?.approvers ?? [])] : [];
-  return [...listStageSeats(nomination), ...unblockers];
+  const { allianceId, refusal } = nomination;
+  const awaitsDesk = isClockStopped(nomination) || findPausedDeadline(nomination) === "for-desk";
+  const unblockers = awaitsDesk ? [deskSeat, administratorSeat, ...(refusal?.approvers ?? [])] : [];
+  const confirmers = findPause(nomination) === "score" ? listScoreConfirmerSeats(allianceId) : [];
+  return [...listStageSeats(nomination), ...unblockers, ...confirmers];
 }
 
 function listStageSeats(nomination: ListedNomination): Seat[] {

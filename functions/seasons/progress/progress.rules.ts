@@ -7,7 +7,7 @@ import { isStage, stages } from "#schemas/catalogue/stages.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
-import { isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { findCountDeadline, isCountPaused } from "#schemas/rules/open-counts.rules.ts";
 
 /** A stage, or the unit's response to a return. */
 export type Stop = OpenCount["awaited"];
@@ -24,7 +24,7 @@ export type SeasonCount = HeldCount & { readonly isRecused?: boolean };
 export const isVoting = ({ seat, awaited }: HeldCount): boolean => !seat && awaited !== "revision";
 
 /** A vote that has opened has met its counter's deadline, and nobody expects a dossier without a place back. */
-export const canBeLate = (count: HeldCount): boolean => !isVoting(count) && count.mark !== "no-place";
+export const canBeLate = (count: HeldCount): boolean => !isVoting(count) && findCountDeadline(count) !== "last-day";
 
 /** Finds the earliest deadline that somebody has yet to meet. */
 export function findNextDue(counts: readonly HeldCount[]): LocalDate | undefined {
@@ -61,7 +61,7 @@ export function listSeasonStages({ awards, kind, allianceId }: Season, counts: r
 export const hasPapers = (season: Season): boolean => listSeasonStages(season).includes("dispatch");
 
 export const awaitsViewer = (count: SeasonCount, viewer: Viewer): boolean =>
-  !(isCountBlocked(count) || count.isRecused) &&
+  !(isCountPaused(count) || count.isRecused) &&
   count.seat !== undefined &&
   findViewerSeat(viewer, [count.seat.role], count.seat.organisationId) !== undefined;
 

@@ -1,4 +1,4 @@
-import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
+import { formatPause } from "#functions/nominations/turn/pause.messages.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -7,7 +7,6 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
-import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { provinceSeasonMessages } from "../province-season.messages.ts";
 import { provinceSeasonsPath } from "../province-season.page.tsx";
@@ -34,7 +33,7 @@ export function ProvinceSeasonPage({ view, allianceId, officeDrafts, dossiers, n
     return {
       nominee: <a href={routes.nomination(dossier.id)}>{labelNominee({ ...dossier.nominee, name })}</a>,
       award: shortAwardName(award)[language],
-      state: lacksPlace(dossier) ? nominationMessages[language].noPlace.state : title,
+      state: formatPause(dossier, language) ?? title,
     };
   };
   return (

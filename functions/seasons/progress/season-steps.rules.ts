@@ -9,7 +9,7 @@ import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { askForCouncilVoteAt, endsBeforeCouncil } from "#schemas/rules/council-day.rules.ts";
 import { endOfIntake } from "#schemas/rules/intake.rules.ts";
-import { isCountBlocked, isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { isCountStopped, isDecisionBlocked, sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { listYearEndLinks } from "../year-end.rules.ts";
 import { buildAnswerStep, chooseNextAction, countAwarded } from "./next-action.rules.ts";
@@ -175,7 +175,7 @@ function describeWaiting(counts: readonly SeasonCount[], language: Language): st
   return [
     "",
     ...count(({ isLate }) => isLate, waiting.late),
-    ...count(isCountBlocked, waiting.held),
+    ...count(isCountStopped, waiting.held),
     ...count(({ isRecused = false }) => isRecused, waiting.recused),
     ...count(isVoting, waiting.voting),
     ...(due === undefined ? [] : [waiting.due(formatShortDate(due))]),

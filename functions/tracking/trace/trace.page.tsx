@@ -11,6 +11,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
+import { canReadNomination } from "#functions/platform/pure/permissions.ts";
 import { labelHelpActions } from "#functions/work/stalls/help.rules.ts";
 import { formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -69,7 +70,11 @@ function TraceActions(view: TracedView) {
   const notes = [...help, ...replacements].filter(({ href }) => href === undefined);
   const remedies = help.filter(({ href }) => href !== undefined);
   const others = listOtherActs(view, pageContext).filter((act) => !remedies.some(({ href }) => href === act.href));
-  const plain = [...replacements.filter(({ href }) => href !== undefined), ...others];
+  const plain = [
+    ...linkCorrectedRival(view, pageContext),
+    ...replacements.filter(({ href }) => href !== undefined),
+    ...others,
+  ];
   const acts = [...remedies, ...plain.map((act) => ({ ...act, isPlain: true }))];
 
   return (
@@ -82,6 +87,13 @@ function TraceActions(view: TracedView) {
       )}
     </>
   );
+}
+
+/** A unit does not learn which of its rivals is being corrected. */
+function linkCorrectedRival({ nomination, trace }: TracedView, { language, viewer }: PageContext): Action[] {
+  const rival = trace.interruption?.subject;
+  if (!rival || rival.id === nomination.id || !canReadNomination(viewer, rival)) return [];
+  return [{ href: routes.nomination(rival.id), text: traceMessages[language].seeCorrected(rival.nominee.name) }];
 }
 
 function listOtherActs(view: TracedView, pageContext: PageContext): Action[] {

@@ -1,8 +1,7 @@
 import { formatCurrentEnding, formatAmendedBy } from "#functions/nominations/dossier/nomination.messages.ts";
 import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
-import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
 import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
-import { TurnNote } from "#functions/nominations/turn/turn.page.tsx";
+import { PauseTag, TurnNote } from "#functions/nominations/turn/turn.page.tsx";
 import { isTurnOverdue, type Turn } from "#functions/nominations/turn/turn.rules.ts";
 import { PhoneLink } from "#functions/platform/components/phone-link.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
@@ -13,8 +12,8 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
 import { proposedAward } from "#schemas/rules/registry/cluster.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -148,7 +147,7 @@ function Due({ nomination, turn, seasonCloses, now }: CellProps) {
   const label = <span class="on-phone">{messages.columns.due} </span>;
 
   if (nomination.state === "closed") return null;
-  if (isBlocked(nomination)) return <StateTag shape="pause" text={formatBlock(nomination, language)} />;
+  if (isClockStopped(nomination)) return <PauseTag nomination={nomination} />;
   if (nomination.state === "draft" && seasonCloses !== undefined)
     return (
       <>

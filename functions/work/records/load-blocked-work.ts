@@ -4,6 +4,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import { type ListedWork, markCut, type Work } from "#functions/who-may-act/asked/task.rules.ts";
 import type { Objection } from "#schemas/nominations/objection.ts";
+import { isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { type Judge, mayBeOwnCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { listWork } from "../kinds.rules.ts";
 import { maxRows, type PersonLists } from "./query-lists.ts";
@@ -17,6 +18,7 @@ export async function loadBlockedWork(
 ): Promise<ListedWork[]> {
   if (!findDeskSeat(viewer)) return [];
   const ids = counts
+    .filter(isCountBlocked)
     .toSorted((a, b) => Number(b.mark === "duplicate") - Number(a.mark === "duplicate"))
     .flatMap(({ blockedId }) => blockedId ?? []);
   const found = await deps.nominations.findMany([...new Set(ids)].slice(0, maxRows.blocked));

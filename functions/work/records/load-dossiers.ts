@@ -1,5 +1,5 @@
 import { isAwardHeld } from "#functions/nominations/eligibility/is-award-held.ts";
-import { isBlocAwaitingScore } from "#functions/nominations/scores/correction/score-correction.rules.ts";
+import { findBlocCorrection } from "#functions/nominations/scores/correction/score-correction.rules.ts";
 import { isInReview, votingScopes } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type SessionScope, findCoveringSession } from "#functions/nominations/stages/waiting.rules.ts";
@@ -167,5 +167,5 @@ async function loadVoteConditions(
     loadVoters(),
     loadBlocCorrections({ nominations, sessions }, [nomination]),
   ]);
-  return voters && { ...voters, sessions: running, awaitsScore: isBlocAwaitingScore(nomination, corrected) };
+  return voters && { ...voters, sessions: running, corrected: findBlocCorrection(nomination, corrected) };
 }

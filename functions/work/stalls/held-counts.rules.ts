@@ -8,7 +8,7 @@ import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { RoleName, Seat } from "#schemas/registry/registry.ts";
 import { deadlineFacts, hasHadLastReminder } from "#schemas/rules/deadline.rules.ts";
-import { isCountOverdue, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { isCountOverdue, isCountPaused, isDecisionBlocked } from "#schemas/rules/open-counts.rules.ts";
 import { endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { deskSeat, seatKey } from "#schemas/work/obligation.ts";
@@ -57,11 +57,19 @@ export const waitsForSession = (count: OpenCount, session: SessionSummary): bool
 /** A vote has left its nominations undecided, and no other has been opened. */
 export const isUndecided = ({ mark, seat }: HeldCount): boolean => mark === "undecided" && seat !== undefined;
 
+/** An obstacle keeps their vote from opening, and only the desk can remove it. */
+export const isObstructed = ({ mark, seat }: HeldCount): boolean => mark === "vote-obstacle" && seat !== undefined;
+
+/** Whether they are late, and no pause excuses their holder. */
+export const isHolderLate = (count: HeldCount): boolean => count.isLate && !isCountPaused(count);
+
 /** Selects what the desk's reminder names. A signature has its own, and a passed-on vote has had its last. */
 export const selectOverdueToRemind = (counts: readonly HeldCount[]): HeldCount[] =>
   counts.filter(
     (count) =>
-      count.isLate && count.awaited !== "decision" && !(count.awaited === "cluster-vote" && count.role === "desk"),
+      isHolderLate(count) &&
+      count.awaited !== "decision" &&
+      !(count.awaited === "cluster-vote" && count.role === "desk"),
   );
 
 const partyByRole: Partial<Record<RoleName, WaitParty>> = {

@@ -78,17 +78,20 @@ const decidingActions: ReadonlySet<HelpAction["name"]> = new Set([
 
 /** Lists what a viewer at the desk can do for a waiting nomination, the most helpful action first. */
 export function listHelpActions(facts: HelpFacts): readonly HelpAction[] {
-  const isOwnCase = isOwnDeskCase(facts.wait.nomination, facts.judge);
+  const isOwnCase = isOwnDeskCase(getSubject(facts.wait), facts.judge);
   const offered = offerRemedies(listPossibleRemedies(facts), facts);
   const allowed = isOwnCase ? offered.filter(({ name }) => !decidingActions.has(name)) : offered;
   return allowed.toSorted((a, b) => Number(isNote(a)) - Number(isNote(b)));
 }
 
+/** The dossier on which the remedies act. */
+const getSubject = ({ nomination, turn }: DossierWait): ListedNomination => turn?.interruption?.subject ?? nomination;
+
 function listPossibleRemedies(facts: HelpFacts): readonly Remedy[] {
   const { wait, stall, now } = facts;
-  const { nomination, seat, turn, work } = wait;
+  const { seat, turn, work } = wait;
   if (turn?.interruption && stall?.kind === "overdue")
-    return listInterruptionRemedies(turn.interruption.kind, nomination.id);
+    return listInterruptionRemedies(turn.interruption.kind, getSubject(wait).id);
   if (turn?.waitsFor === "other-awardee" && wait.decision && !stall)
     return [{ name: "decision", href: routes.decision(wait.decision.id) }];
 

@@ -3,7 +3,6 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { hasNoReminderLeft, nominationDeadline } from "#schemas/rules/deadline.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { administratorSeat, type Obligation } from "#schemas/work/obligation.ts";
@@ -13,7 +12,7 @@ import type { DossierRecord } from "#schemas/work/work-records.ts";
 export function findProvinceSilence(nomination: ListedNomination, now: Instant): Instant | undefined {
   if (!isProvincial(nomination) || nomination.holder?.role !== "reviewer") return undefined;
   const deadline = nominationDeadline(nomination, now);
-  if (!deadline?.isOverdue || isBlocked(nomination)) return undefined;
+  if (!deadline?.isOverdue) return undefined;
   // A deadline that was set late has fewer than the full number of reminders.
   const hasHadAll = hasNoReminderLeft(nomination, now) || deadline.reminders.every((at) => at <= now);
   return hasHadAll ? deadline.due : undefined;

@@ -6,8 +6,8 @@ import { type LateCount, type ListedWork, toTask, type Work } from "#functions/w
 import type { Stall, StallKind } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { endOfDay } from "#schemas/values/dates.ts";
 import { isVoteObstacle } from "#schemas/values/wait.ts";
@@ -27,7 +27,7 @@ export function stallWork(
   now: Instant,
 ): Obligation<"stalled" | "undecided">[] {
   const { nomination, stall } = dossier;
-  if (isBlocked(nomination) || nomination.state === "closed") return [];
+  if (isClockStopped(nomination) || nomination.state === "closed") return [];
 
   const obstacle = findObstacle(dossier, stage);
   const reason = obstacle ?? stall;

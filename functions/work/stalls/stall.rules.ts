@@ -14,7 +14,7 @@ import { type Stall, UndecidedReason, type StallKind } from "#schemas/nomination
 import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Person, Seat } from "#schemas/registry/registry.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
-import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
+import { findPausedDeadline } from "#schemas/rules/pauses.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { hasResumedSinceVote, isVoteObstacle } from "#schemas/values/wait.ts";
@@ -166,7 +166,8 @@ export function detectStall(wait: DossierWait, now: Instant): Stall | undefined 
   // An obstacle to a vote is a stall from its first day, and keeps its own cause when the deadline passes.
   const interruption = wait.turn?.interruption?.kind === "vote-obstacle" ? undefined : wait.turn?.interruption;
   if (interruption?.deadline?.isOverdue) return buildStall(wait.nomination, "overdue", interruption.deadline.due);
-  if (interruption || !work || work.blockedBy === "hold" || lacksPlace(wait.nomination)) return undefined;
+  if (interruption || !work || work.blockedBy === "hold" || findPausedDeadline(wait.nomination) === "last-day")
+    return undefined;
 
   // Once the signer has agreed, neither her seat nor her mailbox keeps the decision from being issued.
   if (wait.turn?.waitsFor === "issue") return detectDelay(wait, work, now);

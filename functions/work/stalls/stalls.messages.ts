@@ -38,6 +38,7 @@ export const stallMessages = defineMessages({
       duplicate: "Hồ sơ trùng chưa được xử lý",
       tie: "Phiên có hồ sơ xếp ngang nhau, người được mời chưa quyết định",
     },
+    obstructed: "Cụm chưa mở được phiên, chờ Ban Tổ chức cán bộ gỡ vướng mắc",
     shareOutOfReach:
       "Chưa mở được phiên: quy định tính cả thành viên không được bỏ phiếu, nên hồ sơ không thể đủ phiếu",
     missingVoters: (count: number) => `, còn thiếu ${count} người`,
@@ -146,6 +147,7 @@ export const stallMessages = defineMessages({
       duplicate: "A duplicate has not been resolved",
       tie: "A tie in the vote has not been broken",
     },
+    obstructed: "The cluster cannot open its vote until the desk removes an obstacle",
     shareOutOfReach:
       "The vote cannot be opened: the rule counts recused members, so the nomination cannot get enough votes",
     missingVoters: (count) => ` (${count} more needed)`,

@@ -145,6 +145,8 @@ export function listInterruptions({ records }: World, dossier: Nomination): Expe
   if (decision ? blocksDecision(decision, block) : block) return listOwnBlocks(dossier);
 
   if (dossier.proposedScore) return [{ kinds: ["score", "ownScore"], subject: dossier.nominee.name }];
+  // A rival names the confirmers of one of its bloc's corrections.
+  if (dossier.state === "in-stage" && dossier.wait?.isPausedForScore) return listBlocCorrections(records, dossier);
 
   const awardees =
     decision?.awardees.flatMap(({ nominationId }) => records.find("nomination", nominationId) ?? []) ?? [];
@@ -156,6 +158,13 @@ export function listInterruptions({ records }: World, dossier: Nomination): Expe
     .filter(({ state, chairDecision, chairWait }) => state === "tied" && !chairDecision && !chairWait?.lapsed)
     .filter(({ candidates }) => candidates.some((one) => one.nominationId === id && one.visit === visit))
     .map((session) => ({ kinds: ["chair"], subject: session.title, linkedId: session.id }));
+}
+
+function listBlocCorrections(records: World["records"], { seasonId, clusterId }: Nomination): Expected[] {
+  return records
+    .all("nomination")
+    .filter((one) => one.proposedScore && one.seasonId === seasonId && one.clusterId === clusterId)
+    .map(({ nominee }) => ({ kinds: ["score", "ownScore"], subject: nominee.name }));
 }
 
 function listOwnBlocks(dossier: Nomination): Expected[] {

@@ -78,6 +78,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "link-loaded-mergers": linkLoadedMergers,
   "mark-blank-papers": markBlankPapers,
   "rekey-queues": indexNominations,
+  "recount-pauses": countOpenNominations,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

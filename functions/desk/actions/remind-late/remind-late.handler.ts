@@ -4,7 +4,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { type AuthorisedRequest, page } from "#functions/serving/page.ts";
-import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
+import { isHolderLate, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { listSessionsInScope, loadHeldCounts } from "#functions/work/stalls/load-held-counts.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -66,7 +66,7 @@ async function loadLateHolders(deps: RemindLateDeps, scope: OpenScope, language:
     deps.mailRecords.listLatestUndelivered(now),
   ]);
 
-  const late = (await loadHeldCounts(deps, open, { sessions }, scope)).filter(({ isLate }) => isLate);
+  const late = (await loadHeldCounts(deps, open, { sessions }, scope)).filter(isHolderLate);
   const holders = await loadHolders(deps, late, { seasons, sessions, seats, undelivered }, language);
   const units = await loadUnitReminders(deps, holders);
   const withUnits = holders.map((holder) => (holder.key === returnedHolder ? { ...holder, ...units } : holder));

@@ -11,7 +11,7 @@ export const remindLateMessages = defineMessages({
     waiting: (names: string) => `Thư đang chờ gửi: ${names}. Việc gấp, xin gọi điện.`,
     remaining: (names: string) =>
       `Chưa kịp nhắc: ${names}. Xin bấm gửi lần nữa; nếu vẫn còn, xin mở nơi đó để xem vướng mắc.`,
-    none: "Không có nơi nào quá hạn.",
+    none: "Không có nơi nào cần nhắc.",
     columns: { holder: "Nơi giữ", people: "Người nhận", count: "Hồ sơ quá hạn", state: "Thư nhắc" },
     states: {
       vacant: "Không gửi: chưa có ai giữ vai trò này",
@@ -31,7 +31,7 @@ export const remindLateMessages = defineMessages({
     reached: (count) => (count === 0 ? "Nobody has been reminded" : `${count} reminded today`),
     waiting: (names) => `The email waits to be sent: ${names}. If it is urgent, please phone.`,
     remaining: (names) => `Not yet reminded: ${names}. Send again; if a holder remains, open it to see what is wrong.`,
-    none: "No holder is late.",
+    none: "No holder needs a reminder.",
     columns: { holder: "Holder", people: "Recipients", count: "Overdue", state: "Reminder" },
     states: {
       vacant: "Not sent: nobody holds this role",

@@ -6,6 +6,7 @@ import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatStallSince } from "../desk-row.rules.ts";
 import type { StalledRow } from "../desk.rules.ts";
@@ -56,11 +57,9 @@ export function CauseLine({ cause, row, nominations = [], isPrimary }: CauseProp
   );
 }
 
-/** Lists who must act on a cause, if its row names nobody or the holder at whom a blocked dossier stands. */
+/** Lists who must act on a cause, if its row names nobody or the holder at whom a paused dossier stands. */
 function listOtherContacts(row: HolderRow, example: StalledRow | undefined): HolderRow["people"] {
-  const turn = example?.wait.turn;
-  const isBlocked = turn?.waitsFor === "hold" || turn?.interruption?.kind === "vote-obstacle";
-  if (example && isBlocked) return example.wait.people;
+  if (example?.wait.turn?.interruption && findPause(example.nomination)) return example.wait.people;
   return !row.seat && example?.nomination.state === "returned" ? example.wait.holders : [];
 }
 

@@ -1,6 +1,12 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
 import { chooseUnreached, hasExpiredMail, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
-import { type HeldCount, isUndecided, selectOverdueToRemind } from "#functions/work/stalls/held-counts.rules.ts";
+import {
+  type HeldCount,
+  isHolderLate,
+  isObstructed,
+  isUndecided,
+  selectOverdueToRemind,
+} from "#functions/work/stalls/held-counts.rules.ts";
 import {
   correctMisleadingSteps,
   type HelpFacts,
@@ -23,11 +29,13 @@ import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import {
   awaitsReview,
-  sumCounts,
   isCountBlocked,
+  isCountStopped,
   isDecisionBlocked,
+  sumCounts,
   toOpenCount,
 } from "#schemas/rules/open-counts.rules.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
@@ -56,7 +64,7 @@ export type Holder = {
 
 /** One reason why a holder's nominations do not move, and what helps. */
 export type Cause = {
-  readonly kind: StallCause["kind"] | "held-awardee";
+  readonly kind: StallCause["kind"] | "held-awardee" | "vote-obstacle";
   readonly text: string;
   /** Names its one nomination for screen readers, if it has no example. */
   readonly about?: string;
@@ -72,6 +80,7 @@ export type CauseContext = Omit<HelpFacts, "queueHead" | "stall" | "wait"> & { r
 
 function rankCause({ kind }: Pick<Cause, "kind">): number {
   if (kind === "no-bloc") return rankStall("no-cluster");
+  if (kind === "vote-obstacle") return rankStall("places");
   const isHold = kind === "held-awardee" || kind === "objection" || kind === "refusal";
   return rankStall(isHold ? "recused" : kind);
 }
@@ -100,7 +109,11 @@ export function listCauses(
 
 /** Whether a counter shows that its nominations are stalled, so that none of them needs to be read. */
 export const isCountStalled = (count: HeldCount, holder: Holder): boolean =>
-  count.isLate || isUndecided(count) || lacksBloc(count) || (hasVacantSeat(holder) && !isCountBlocked(count));
+  count.isLate ||
+  isUndecided(count) ||
+  isObstructed(count) ||
+  lacksBloc(count) ||
+  (hasVacantSeat(holder) && !isCountStopped(count));
 
 /** The counters cover most lateness. A signature's reminder needs the dossier, as does one that no counter has. */
 function isCountedDelay({ stall, nomination, wait }: StalledRow, { counts }: Holder): boolean {
@@ -112,12 +125,17 @@ function isCountedDelay({ stall, nomination, wait }: StalledRow, { counts }: Hol
 
 /** Lists what the counters show to keep a vote from deciding, unless it was `found` in a dossier. */
 function listVoteCauses(shown: readonly HeldCount[], found: readonly Cause[], { language }: CauseContext): Cause[] {
-  const { kinds, delays } = stallMessages[language];
+  const { kinds, delays, obstructed } = stallMessages[language];
+  const obstacle: Cause = { kind: "vote-obstacle", text: obstructed, examples: [], actions: [] };
   const noBloc: Cause = { kind: "no-bloc", text: delays.noBloc, examples: [], actions: [{ name: "blocBy" }] };
   const undecided: Cause = { kind: "undecided", text: kinds.undecided(), examples: [], actions: [] };
   const isUndecidedFound = found.some(({ kind }) => kind === "undecided");
+  const foundObstructed = found
+    .flatMap(({ examples }) => examples)
+    .filter(({ nomination }) => findPause(nomination) === "vote-obstacle");
 
   return [
+    ...(sumCounts(shown.filter(isObstructed)) > foundObstructed.length ? [obstacle] : []),
     ...(shown.some(lacksBloc) ? [noBloc] : []),
     ...(shown.some(isUndecided) && !isUndecidedFound ? [undecided] : []),
   ];
@@ -133,9 +151,10 @@ function listDelays(
   found: readonly Cause[],
   context: CauseContext,
 ): Cause[] {
-  const late = shown.filter(({ isLate, decision }) => isLate && !decision);
+  const late = shown.filter((count) => isHolderLate(count) && !count.decision);
   const obstructed = found
     .flatMap(({ examples }) => examples)
+    .filter(({ nomination }) => !findPause(nomination))
     .filter(({ stall, overdue }) => overdue && isObstacle(stall) && stall.kind !== "unreached");
   const cannotAct = found.some(({ kind }) => kind === "vacant" || kind === "voters" || kind === "campaign");
   if (cannotAct || sumCounts(late) <= obstructed.length) return [];
@@ -218,6 +237,7 @@ function groupExamples(examples: readonly StalledRow[], context: CauseContext): 
         nomination.decisionId,
         // Each block is ended on a page of its own.
         turn?.waitsFor === "hold" && kind === "overdue" && nomination.id,
+        turn?.interruption?.subject?.id,
         isOwnDeskCase(nomination, context.judge),
       ]),
   );

@@ -7,14 +7,14 @@ import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { sumCounts, isCountBlocked } from "#schemas/rules/open-counts.rules.ts";
+import { sumCounts, isCountStopped } from "#schemas/rules/open-counts.rules.ts";
 import { endOfDay, formatDateTime, formatShortDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { workingDaysBetween } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { type DeskFilter, deskUrl, isFiltered } from "../desk-filter.rules.ts";
 import { deskMessages } from "../desk.messages.ts";
-import { countStalledByBlock, hasUnreadBlocks, type NamedDossier } from "../named/named-dossiers.rules.ts";
+import { countStalledByPause, hasUnreadPauses, type NamedDossier } from "../named/named-dossiers.rules.ts";
 import { CauseLine, Contact, maxExamples, NomineeLinks } from "./cause.page.tsx";
 import type { Cause } from "./causes.rules.ts";
 import { type HolderRow, needsAttention } from "./holder-rows.rules.ts";
@@ -41,7 +41,7 @@ export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: b
   const folded = stalled.slice(maxUnfoldedRows);
   const formatTitle = (title: string, rows: readonly HolderRow[]) =>
     [title, ...describeTotals(rows, props, language)].join(", ");
-  const hasOtherStalls = props.hasOtherStalls || countStalledByBlock(props.dossiers) > 0;
+  const hasOtherStalls = props.hasOtherStalls || countStalledByPause(props.dossiers) > 0;
   const nothingStalled = hasOtherStalls ? messages.noneLate : messages.allClear;
   const isShortAndClear = stalled.length === 0 && props.rows.length <= maxUnfoldedRows;
 
@@ -65,8 +65,8 @@ function describeTotals(rows: readonly HolderRow[], board: HolderListProps, lang
   const messages = deskMessages[language].holders;
   const late = sum(rows.map((row) => row.late));
   const dossiers = board.dossiers.filter(({ row }) => rows.includes(row));
-  const stalled = sum(rows.map((row) => row.stalled)) + countStalledByBlock(dossiers);
-  const isTotal = board.hasAllStalls && !hasUnreadBlocks(dossiers, rows);
+  const stalled = sum(rows.map((row) => row.stalled)) + countStalledByPause(dossiers);
+  const isTotal = board.hasAllStalls && !hasUnreadPauses(dossiers, rows);
   const figure = isTotal ? String(stalled) : messages.atLeast(stalled);
   return [
     ...(late > 0 ? [messages.lateTotal(late)] : []),
@@ -78,10 +78,10 @@ function describeTotals(rows: readonly HolderRow[], board: HolderListProps, lang
 function OtherHolders({ isOpen, ...props }: HolderListProps & { readonly isOpen: boolean }) {
   const messages = deskMessages[usePageContext().language].holders;
   const others = props.rows.filter((row) => !needsAttention(row));
-  const onHold = others.filter(({ shown }) => shown.every(isCountBlocked));
+  const onHold = others.filter(({ shown }) => shown.every(isCountStopped));
   const onTime = others.filter((row) => !onHold.includes(row));
   const countHeld = (rows: readonly HolderRow[]) =>
-    sumCounts(rows.flatMap(({ shown }) => shown).filter(isCountBlocked));
+    sumCounts(rows.flatMap(({ shown }) => shown).filter(isCountStopped));
   const onTimeCount = sumCounts(onTime.flatMap(({ shown }) => shown)) - countHeld(onTime);
 
   return (
@@ -144,7 +144,7 @@ function HolderFacts({ row: { shown, late, earliestDue }, session, now }: FactsP
   const { language } = usePageContext();
   const { holders: messages, pipeline } = deskMessages[language];
   const isOnTime = late === 0;
-  const held = sumCounts(shown.filter(isCountBlocked));
+  const held = sumCounts(shown.filter(isCountStopped));
   // The counters do not say who is listed, and a listed nominee may have withdrawn, so this is a lower bound.
   const unlisted = session?.listedIds ? sumCounts(shown) - session.listedIds.length : 0;
   const due = earliestDue && uiMessages[language].due(formatShortDate(earliestDue));

@@ -1,5 +1,6 @@
 import { isInReview } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { describeObjection, findTie } from "#functions/nominations/turn/interruption.rules.ts";
+import { loadBlocCorrections } from "#functions/nominations/turn/load-bloc-corrections.ts";
 import { loadNamedInterruption } from "#functions/nominations/turn/load-named.ts";
 import { findTurn, type NamedTurn, selectTurnFacts } from "#functions/nominations/turn/turn.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -8,6 +9,7 @@ import type { WaitDeps } from "#functions/work/stalls/load-waits.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import { toOpenCount, sumCounts } from "#schemas/rules/open-counts.rules.ts";
+import { isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { loadRecordedRows, loadRowsWithStalls, type Surroundings } from "../alerts/stalled-rows.ts";
@@ -90,14 +92,20 @@ export async function loadAllHolders(
   return { rows, dossiers, hasUnreadInterruptions: interruptedIds.length > maxInterrupted };
 }
 
-/** Lists the dossiers of late ties, and the duplicates. No counter has their deadlines. */
+/** Lists the dossiers of late ties, the duplicates and those whose score is being corrected. No counter has their deadlines. */
 function listInterruptedIds({ counts, surroundings: { sessions }, context: { now } }: BoardFacts): string[] {
   const lateTies = sessions.filter((session) => findTie(session, now)?.deadline.isOverdue);
   const lists = lateTies.map(({ listedIds = [] }) => listedIds);
-  const duplicateIds = counts.filter(({ mark }) => mark === "duplicate").flatMap(({ blockedId }) => blockedId ?? []);
+  const listIds = (mark: HeldCount["mark"]) =>
+    counts.filter((count) => count.mark === mark).flatMap(({ blockedId }) => blockedId ?? []);
 
   // One dossier of each tie comes first, so that a long list hides no other cause.
-  return [...lists.flatMap((ids) => ids.slice(0, 1)), ...duplicateIds, ...lists.flatMap((ids) => ids.slice(1))];
+  return [
+    ...lists.flatMap((ids) => ids.slice(0, 1)),
+    ...listIds("score"),
+    ...listIds("duplicate"),
+    ...lists.flatMap((ids) => ids.slice(1)),
+  ];
 }
 
 /** Loads the dossiers that a late objection or refusal may hold. Only the unfiltered board has sections for those. */
@@ -157,8 +165,12 @@ async function loadInterruptions(
   nominations: readonly ListedNomination[],
   facts: BoardFacts,
 ): Promise<ReadonlyMap<string, NamedTurn | undefined>> {
+  const records = {
+    ...toHolderFacts(facts),
+    corrected: await loadBlocCorrections(deps, nominations.filter(isClockStopped)),
+  };
   const entries = nominations.map(async (nomination) => {
-    const turn = findTurn(selectTurnFacts(nomination, toHolderFacts(facts)), facts.context.now);
+    const turn = findTurn(selectTurnFacts(nomination, records), facts.context.now);
     return [nomination.id, await loadNamedInterruption(deps, nomination, turn, facts.surroundings.seats)] as const;
   });
   return new Map(await Promise.all(entries));

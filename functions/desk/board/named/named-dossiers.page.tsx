@@ -1,7 +1,6 @@
 import type { Child } from "hono/jsx";
 import { RouteDots } from "#functions/nominations/dossier/view/route-dots.page.tsx";
-import { formatBlock } from "#functions/nominations/eligibility/freeze.messages.ts";
-import { TurnNote } from "#functions/nominations/turn/turn.page.tsx";
+import { PauseTag, TurnNote } from "#functions/nominations/turn/turn.page.tsx";
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -10,7 +9,6 @@ import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { findHeldSince, selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
@@ -181,8 +179,7 @@ function WaitCell(props: DossierProps) {
   return (
     <>
       <p>{namedMessages[language].waited(workingDaysBetween(turn?.since ?? nomination.since, props.now))}</p>
-      {isBlocked(nomination) && <StateTag shape="pause" text={formatBlock(nomination, language)} />}{" "}
-      <Deadline {...props} />
+      <PauseTag nomination={nomination} /> <Deadline {...props} />
       {remindedAt !== undefined && (
         <span class="facts">{stallMessages[language].reminded(formatShortDate(toLocalDate(remindedAt)))}</span>
       )}

@@ -1,3 +1,4 @@
+import { findBlocCorrection } from "#functions/nominations/scores/correction/score-correction.rules.ts";
 import {
   findTurn,
   type NamedTurn,
@@ -10,6 +11,8 @@ import { findStageWork } from "#functions/work/kinds.rules.ts";
 import {
   type HeldCount,
   type HolderFacts,
+  isHolderLate,
+  isObstructed,
   isUndecided,
   toHeldCount,
 } from "#functions/work/stalls/held-counts.rules.ts";
@@ -20,8 +23,8 @@ import { describeDelay } from "#functions/work/stalls/stalls.messages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
-import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { isCountBlocked, sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
+import { isCountStopped, sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
+import { findPause, isClockStopped } from "#schemas/rules/pauses.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
@@ -121,7 +124,7 @@ function judge(
   context: CauseContext,
 ): Pick<NamedDossier, "cause" | "progress"> {
   const { nomination, count, row } = dossier;
-  const found = row.causes.find(({ examples }) => examples.some((one) => one.nomination.id === nomination.id));
+  const found = row.causes.find((cause) => hasExample(cause, nomination)) ?? findLateCorrection(dossier);
   if (found) return { cause: found, progress: "stalled" };
 
   const evident = findEvidentCause(nomination, facts.now);
@@ -134,7 +137,7 @@ function judge(
   }
 
   const heldDecision = row.causes.find(({ decisionId }) => decisionId && decisionId === nomination.decisionId);
-  if (heldDecision || isBlocked(nomination)) return { cause: heldDecision, progress: "onHold" };
+  if (heldDecision || isClockStopped(nomination)) return { cause: heldDecision, progress: "onHold" };
 
   const causes = row.causes.filter((cause) => count && covers(cause, count));
   // An email that a voter missed, or that was about something else, needs its remedy but stalls nothing.
@@ -144,12 +147,25 @@ function judge(
   return { cause: causes[0], progress: isStalled ? "stalled" : "onTime" };
 }
 
+const hasExample = ({ examples }: Cause, { id }: ListedNomination): boolean =>
+  examples.some(({ nomination }) => nomination.id === id);
+
+/** The corrected dossier stands for its whole bloc. */
+function findLateCorrection({ nomination, row }: PlacedDossier): Cause | undefined {
+  if (findPause(nomination) !== "score") return undefined;
+  return row.causes.find(({ examples }) => {
+    const corrected = examples.flatMap(({ wait }) => wait.turn?.interruption?.subject ?? []);
+    return findBlocCorrection(nomination, corrected) !== undefined;
+  });
+}
+
 /** Whether a holder's cause applies to the nominations of a counter. */
 function covers({ kind, examples }: Cause, count: HeldCount): boolean {
   // One awardee stands for a whole late decision.
   if (examples.length > 0)
     return count.isLate && examples.some(({ wait }) => wait.decision && wait.decision.id === count.decision?.id);
-  if (kind === "overdue") return count.isLate && !count.decision;
+  if (kind === "overdue") return isHolderLate(count) && !count.decision;
+  if (kind === "vote-obstacle") return isObstructed(count);
   if (kind === "undecided") return isUndecided(count);
   return kind === "vacant" || kind === "unreached";
 }
@@ -191,19 +207,20 @@ export function namesWholeBoard(dossiers: readonly NamedDossier[], rows: readonl
   return isComplete && !dossiers.some(hasMovedOn) && !dossiers.some(lacksCause);
 }
 
-/** Counts the dossiers whose block stalls them, such as an objection, and that no row's figures include. */
-export function countStalledByBlock(dossiers: readonly NamedDossier[]): number {
-  const stalled = selectBlocked(dossiers).filter(({ progress }) => progress === "stalled");
+/** Counts the dossiers whose pause stalls them, such as an objection, and that no row's figures include. */
+export function countStalledByPause(dossiers: readonly NamedDossier[]): number {
+  const stalled = selectStopped(dossiers).filter(({ progress }) => progress === "stalled");
   // A row already counts its late dossiers, and those that its causes list as examples.
-  return stalled.filter(({ count, cause }) => !count?.isLate && cause?.examples.length === 0).length;
+  return stalled.filter(({ nomination, count, cause }) => !count?.isLate && cause && !hasExample(cause, nomination))
+    .length;
 }
 
-/** No counter says whether a block stalls its dossier, so an unread one may be stalled too. */
-export const hasUnreadBlocks = (dossiers: readonly NamedDossier[], rows: readonly HolderRow[]): boolean =>
-  selectBlocked(dossiers).length < sumCounts(rows.flatMap(({ shown }) => shown).filter(isCountBlocked));
+/** No counter says whether a pause stalls its dossier, so an unread one may be stalled too. */
+export const hasUnreadPauses = (dossiers: readonly NamedDossier[], rows: readonly HolderRow[]): boolean =>
+  selectStopped(dossiers).length < sumCounts(rows.flatMap(({ shown }) => shown).filter(isCountStopped));
 
-const selectBlocked = (dossiers: readonly NamedDossier[]): NamedDossier[] =>
-  dossiers.filter(({ count }) => count && isCountBlocked(count));
+const selectStopped = (dossiers: readonly NamedDossier[]): NamedDossier[] =>
+  dossiers.filter(({ count }) => count && isCountStopped(count));
 
 const toCounterKey = ({ holder, seasonId, allianceId, award, awaited, due, mark }: HeldCount): string =>
   [holder, seasonId, allianceId, award, awaited, due, mark].join(" ");

@@ -58,7 +58,15 @@ export function isSecondScorer(nomination: ListedNomination, person: Person): bo
 export const selectAwaitingScore = <Item extends ListedNomination>(nominations: readonly Item[]): Item[] =>
   nominations.filter(({ proposedScore }) => proposedScore !== undefined);
 
-/** Whether one of these corrections keeps a nomination's bloc from voting or meeting. */
-export const isBlocAwaitingScore = (nomination: ListedNomination, corrected: readonly ListedNomination[]): boolean =>
-  nomination.clusterId !== undefined &&
-  corrected.some(({ seasonId, clusterId }) => seasonId === nomination.seasonId && clusterId === nomination.clusterId);
+/** Finds the oldest of these corrections that keeps a nomination's bloc from voting or meeting. */
+export function findBlocCorrection(
+  { seasonId, clusterId }: ListedNomination,
+  corrected: readonly ListedNomination[],
+): ListedNomination | undefined {
+  if (clusterId === undefined) return undefined;
+
+  const proposedAt = ({ proposedScore }: ListedNomination) => proposedScore?.at ?? "";
+  return corrected
+    .filter((one) => one.seasonId === seasonId && one.clusterId === clusterId)
+    .toSorted((a, b) => proposedAt(a).localeCompare(proposedAt(b)))[0];
+}

@@ -124,6 +124,21 @@ it("recounts a meeting's nominee, whom format 14 counted as awaiting a vote", as
   expect(await total()).toBe(0);
 });
 
+it.each([{ isPausedForScore: true }, { voteObstacle: "places" }] as const)(
+  "recounts a dossier whose pause %j format 20 left unmarked",
+  async (wait) => {
+    const one = await deps.waitAt(1, "cluster-vote");
+    await table().write([{ at: keys.nomination(one.id), set: { wait } }]);
+    const scanner = tableScanner(localConfig.tables.work);
+    const dataFormat = dynamoDataFormat({ table: table(), scanner, clock: deps.clock });
+    await dataFormat.writeMarker({ format: 20, writtenBy: "0.19.0", completed: [] });
+
+    await migrateData({ dataFormat }, { version: "0.20.0", firstUpgrade: false });
+    await change({ ...one, wait }, { state: "closed", ending: "withdrawn" });
+    expect(await total()).toBe(0);
+  },
+);
+
 it("lists a dossier that was returned before the list of returned ones existed", async () => {
   const one = await deps.waitAt(1, "appraisal", { state: "returned" });
   await table().write([{ put: { ...keys.nomination(one.id), ...one } }]);

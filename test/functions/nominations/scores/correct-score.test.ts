@@ -329,12 +329,12 @@ describe("a waiting correction", () => {
   it("leaves the board no deadline of its bloc to count as missed, until it ends", async () => {
     await waitPastDeadline();
     const loadCounts = async () => loadHeldCounts(deps, await deps.nominations.countOpen(), {}, "all");
-    expect(await loadCounts()).toMatchObject([{ count: 2, isLate: false }]);
+    expect(await loadCounts()).toMatchObject([{ isLate: false }, { isLate: false }]);
 
     const request = deps.request("admin", "/desk");
     const pageContext = { ...request.pageContext, ownAlliance: { id: "lm-kon-tum", name: "Kon Tum" } };
     const board = parsePage(await showDesk(deps, { ...request, pageContext }));
-    expect(board.text).toContain("Đúng hạn 1");
+    expect(board.text).toContain("Đang vướng 2");
     expect(board.text).not.toContain("Chờ mở phiên bỏ phiếu");
 
     await confirm("hai");

@@ -3,7 +3,7 @@ import {
   type BlocHistory,
   findScoreCorrectorSeat,
   findScoreLock,
-  isBlocAwaitingScore,
+  findBlocCorrection,
   isSecondScorer,
 } from "#functions/nominations/scores/correction/score-correction.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -59,10 +59,17 @@ it.each([
   [{ clusterId: "khoi-2" }, false],
   [{ seasonId: "chuyen-de" }, false],
 ])("stops only its own bloc in its own season: %j", (changes, waits) => {
-  expect(isBlocAwaitingScore(changed(changes), [waiting])).toBe(waits);
+  expect(findBlocCorrection(changed(changes), [waiting])).toBe(waits ? waiting : undefined);
 });
 
 it("does not take the dossiers without a bloc for one bloc", () => {
   const unplaced = changed({ clusterId: undefined });
-  expect(isBlocAwaitingScore(unplaced, [unplaced])).toBe(false);
+  expect(findBlocCorrection(unplaced, [unplaced])).toBeUndefined();
+});
+
+it("lets a bloc wait for the oldest of its corrections", () => {
+  const correctedAt = (at: string) =>
+    changed({ proposedScore: { score: 95, reason: "Gõ nhầm", by: signedInAs("lan").person, at } });
+  const [newer, older] = [correctedAt("2022-10-11T03:00:00.000Z"), correctedAt("2022-10-10T03:00:00.000Z")];
+  expect(findBlocCorrection(waiting, [newer, older])).toBe(older);
 });

@@ -7,29 +7,39 @@ import { listNominations } from "#functions/api/list-nominations.ts";
 import { NominationResponse, NominationsResponse } from "#functions/api/nomination-response.ts";
 import type { Operation } from "#functions/api/operation.ts";
 import { showNomination } from "#functions/api/show-nomination.ts";
+import { remindOfOverdue } from "#functions/desk/actions/holder-actions.ts";
 import { refuseDossier } from "#functions/desk/actions/refuse/refuse-dossier.ts";
+import { remindLateHolders } from "#functions/desk/actions/remind-late/remind-late.handler.ts";
+import { remindLateMessages } from "#functions/desk/actions/remind-late/remind-late.messages.ts";
+import { deskMessages } from "#functions/desk/board/desk.messages.ts";
 import { downloadDesk } from "#functions/desk/board/download-desk.handler.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { showHome } from "#functions/home/show-home.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { nominationFactsBlock, returnedMail } from "#functions/nominations/dossier/nomination.mails.ts";
 import { listNominations as showOwnList } from "#functions/nominations/list/list-nominations.handler.ts";
+import { correctScore } from "#functions/nominations/scores/correction/correct-score.handler.ts";
 import { isOnList } from "#functions/nominations/stages/waiting.rules.ts";
 import type { WaitSubject } from "#functions/nominations/turn/turn.rules.ts";
 import { saveObjectionAnswer } from "#functions/objections/answer/save-answer.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { assignRoles } from "#functions/registry/seats/assign-roles.ts";
+import { showSeason } from "#functions/reports/season/show-season.handler.ts";
+import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
+import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { findPause, type Pause, pauses } from "#schemas/rules/pauses.rules.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { endOfDay, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
+import { deskSeat, seatKey, signingSeat } from "#schemas/work/obligation.ts";
 import { homeFixture } from "#test/functions/home/home-fixture.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -113,7 +123,7 @@ async function expectOnPages(
   for (const show of isReturned ? [showOwnList] : [showOwnList, showHome]) {
     const links = toDocument(await show(deps, visitNational("hoa"))).querySelectorAll(`main a[href$="${id}"]`);
     expect(findDay(links.at(-1)!.closest("li, .home-sent > div")!.text), show.name).toBe(
-      waitsFor === "hold" ? undefined : due,
+      waitsFor === "hold" || waitsFor === "score" ? undefined : due,
     );
   }
 }
@@ -384,11 +394,241 @@ it.each(["places", "recusals"] as const)("names the desk while %s keep a cluster
   expect((await openDossier("desk")).querySelector("#trace")?.text).toContain("Chưa mở được phiên");
 });
 
-it("calls nobody late on a returned dossier for which no place is left", async () => {
+it("calls nobody late while the public may still object", async () => {
+  const published = { from: deps.clock.now(), until: "2022-10-28T16:59:59.999Z" };
+  await deps.waitAt(1, "council-vote", { published });
+  deps.setNow("2022-10-25T03:00:00.000Z");
+  await expectEverywhere({ holder: desk, waitsFor: "publication", due: "28/10/2022" });
+  expect(await findTask(administrator, "overdue")).toBeUndefined();
+});
+
+const inBloc = {
+  ...provincial,
+  award: "FLAG_PROVINCE",
+  clusterId: "lm-kon-tum-khoi-1",
+  holder: seatOf(officer),
+  appraisedScore: 59,
+} as const;
+
+/** Stores an administrator's correction of a score, which the province's reviewer must confirm by 12 October. */
+async function proposeScore(number: number, fields: Partial<Nomination> = {}) {
+  await deps.waitAt(number, "cluster-vote", { ...inBloc, ...fields });
+  const params = { id: anId("n", number) };
+  const form = { act: "correct", score: "95", reason: "Gõ nhầm hai chữ số", seen: "0" };
+  expect((await correctScore(deps, visitProvince("admin", { params, form }))).status).toBe(303);
+}
+
+type PauseCase = {
+  readonly cause: () => Promise<unknown>;
+  /** Long after the stage's deadline. */
+  readonly turn: Expected;
+  /** What lists call it. */
+  readonly label: string;
+  readonly isStopped: boolean;
+  /** What a large board says about it. */
+  readonly onLargeBoard: string;
+};
+
+const awaitingScore = {
+  turn: { holder: reviewer, waitsFor: "score", due: "12/10/2022", isLate: true },
+  label: "Tạm dừng, chờ xác nhận điểm",
+  isStopped: true,
+  onLargeBoard: stallMessages.vi.causes.score,
+} as const;
+
+function returnWithoutPlace(fields: Partial<Nomination>) {
   const wait = { noPlaceSince: deps.clock.now() };
-  await deps.waitAt(1, "province-review", { state: "returned", holder: seatOf(officer), wait });
-  deps.setNow("2022-10-21T03:00:00.000Z");
-  await expectEverywhere({ holder: officer, waitsFor: "place", due: stageDue });
+  return deps.waitAt(1, "province-review", { ...fields, state: "returned", holder: seatOf(officer), wait });
+}
+
+const lackingPlace = {
+  turn: { holder: officer, waitsFor: "place", due: stageDue },
+  label: "Đã hết suất",
+  isStopped: false,
+  onLargeBoard: deskMessages.vi.holders.allClear,
+} as const;
+
+const pauseCases: Record<Pause, Record<string, PauseCase>> = {
+  hold: {
+    "a freeze": {
+      cause: () => deps.waitAt(1, "province-review").then(() => freezeAsDesk(deps, id)),
+      turn: { holder: desk, waitsFor: "hold" },
+      label: "Tạm dừng xét",
+      isStopped: true,
+      onLargeBoard: "1 tạm dừng",
+    },
+    "a freeze in a bloc": {
+      cause: () => deps.waitAt(1, "cluster-vote", inBloc).then(() => freezeAsDesk(deps, id)),
+      turn: { holder: desk, waitsFor: "hold" },
+      label: "Tạm dừng xét",
+      isStopped: true,
+      onLargeBoard: "1 tạm dừng",
+    },
+  },
+  duplicate: {
+    "a duplicate": {
+      cause: () => deps.waitAt(1, "province-review", { noted: [{ kind: "duplicate", otherId: anId("n", 2) }] }),
+      turn: { holder: desk, waitsFor: "hold", due: "17/10/2022", isLate: true },
+      label: "Bị trùng, chờ xử lý",
+      isStopped: true,
+      onLargeBoard: stallMessages.vi.causes.duplicate,
+    },
+  },
+  score: {
+    "its own corrected score": { ...awaitingScore, cause: () => proposeScore(1) },
+    "a rival's corrected score": {
+      ...awaitingScore,
+      cause: () => deps.waitAt(1, "cluster-vote", inBloc).then(() => proposeScore(2)),
+    },
+    "a corrected score, in a vote that has passed to the reviewer": {
+      ...awaitingScore,
+      cause: () => proposeScore(1, { holder: seatOf(reviewer) }),
+    },
+  },
+  "no-place": {
+    "a return without a place": { ...lackingPlace, cause: () => returnWithoutPlace({}) },
+    "a return without a place in a bloc": { ...lackingPlace, cause: () => returnWithoutPlace(inBloc) },
+  },
+  "vote-obstacle": {
+    "a cluster without a flag": {
+      cause: () => deps.waitAt(1, "cluster-vote", { wait: { voteObstacle: "places" } }),
+      turn: { holder: desk, waitsFor: "vote", due: stageDue, isLate: true },
+      label: "Chưa mở được phiên bỏ phiếu",
+      isStopped: false,
+      onLargeBoard: stallMessages.vi.obstructed,
+    },
+  },
+};
+
+it("has a case of every pause", () => {
+  expect(Object.keys(pauseCases)).toEqual(Object.keys(pauses));
+});
+
+describe.each(
+  Object.entries(pauseCases).flatMap(([pause, cases]) =>
+    Object.entries(cases).map(([name, expected]) => ({ ...expected, pause, name })),
+  ),
+)("every reader knows the pause of $name", ({ pause, cause, turn, label, isStopped, onLargeBoard }) => {
+  let nomination: Nomination;
+  const visit: typeof visitNational = (...given) =>
+    (isProvincial(nomination) ? visitProvince : visitNational)(...given);
+  const showBoard = async (query = "") => toDocument(await showDesk(deps, visit("admin", { query })));
+
+  beforeEach(async () => {
+    await cause();
+    deps.setNow("2022-11-10T03:00:00.000Z");
+    nomination = (await deps.nominations.find(id))!;
+  });
+
+  it("on its own pages, a small board and the API", async () => {
+    expect(findPause(nomination)).toBe(pause);
+    await expectEverywhere(turn);
+
+    const board = await showBoard();
+    expect(readBoardRow(board, id)?.text.includes(label)).toBe(isStopped || pause === "no-place");
+    expect(board.text.includes(deskMessages.vi.holders.allClear)).toBe(!turn.isLate);
+    expect(readBoardRow(await showBoard("frozen=yes"), id) !== undefined).toBe(isStopped);
+  });
+
+  it("in the board's download", async () => {
+    const { body } = await downloadDesk({ ...deps, makeWorkbook: writeWorkbook }, visit("admin", { query: "as=csv" }));
+    const lines = Buffer.from(body).toString().split("\r\n");
+    expect(lines.find((line) => line.startsWith("HTX Số 1,"))).toContain(label);
+  });
+
+  it("on a large board", async () => {
+    await enlargeBoard();
+    const { text } = await showBoard();
+    expect(text).toContain(onLargeBoard);
+    expect(text.includes(deskMessages.vi.holders.noneLate)).toBe(!turn.isLate);
+    expect(/\d+ tạm dừng/u.test(text)).toBe(isStopped);
+    // The cause of a delay would blame the stage's holder.
+    for (const delay of Object.values(stallMessages.vi.delays)) expect(text).not.toContain(delay);
+    expect(text).not.toContain(stallMessages.vi.actions.remind);
+  });
+
+  it("where the desk reminds and the administrators phone", async () => {
+    const page = toDocument(await remindLateHolders(deps, visit("admin")));
+    expect(page.text).toContain(remindLateMessages.vi.none);
+
+    const holder = nomination.state === "returned" ? returnedHolder : seatKey(nomination.holder!);
+    const result = await remindOfOverdue(deps, { holder, scope: "all" }, signedInAs("desk").seats[0]!);
+    expect(result).toMatchObject({ count: 0, hasReachedLimit: false });
+    expect(await findTask(administrator, "silentReviewer")).toBeUndefined();
+  });
+
+  it("on its season's page", async () => {
+    const query = `season=${nomination.seasonId}`;
+    const season = isProvincial(nomination)
+      ? await showProvinceSeason(deps, visit("lan", { query }))
+      : await showSeason(deps, visit("desk", { query }));
+    expect(/\d+ tạm dừng/u.test(toDocument(season).text)).toBe(isStopped);
+    expect(toDocument(season).querySelector(`a[href^="/desk/remind"]`)).toBeNull();
+
+    // Only a province's season lists its dossiers.
+    const row = toDocument(season).querySelector(`main a[href$="${id}"]`)?.closest("tr");
+    expect(row?.text.includes(label)).toBe(isProvincial(nomination) ? true : undefined);
+  });
+
+  it("in the facts of an email", () => {
+    const context = { nomination, season: { name: "Đợt xét" }, to: signedInAs("hoa").person, publicUrl: "" };
+    expect(JSON.stringify(nominationFactsBlock(context)).includes('"Hạn"')).toBe(!isStopped);
+  });
+});
+
+describe("a rival of a corrected dossier", () => {
+  beforeEach(async () => {
+    await deps.waitAt(1, "cluster-vote", inBloc);
+    await proposeScore(2);
+  });
+
+  it("is paused, and not on time, while the correction is", async () => {
+    await expectEverywhere({ holder: reviewer, waitsFor: "score", due: "12/10/2022" });
+    const board = toDocument(await showDesk(deps, visitProvince("admin")));
+    expect(board.querySelectorAll(".named.onHold th a")).toHaveLength(2);
+  });
+
+  it("counts as stalled on a large board once the correction is late, and is listed as overdue", async () => {
+    await enlargeBoard();
+    deps.setNow("2022-10-18T03:00:00.000Z");
+    const board = toDocument(await showDesk(deps, visitProvince("admin")));
+    expect(board.querySelector("#stalled")?.text).toContain("2 hồ sơ đang vướng");
+    expect(board.querySelector(".cause")?.text).toContain("Y Lan");
+
+    const request = visitProvince("admin", { query: "as=csv&overdue=yes" });
+    const { body } = await downloadDesk({ ...deps, makeWorkbook: writeWorkbook }, request);
+    expect(Buffer.from(body).toString()).toContain("HTX Số 1,");
+  });
+
+  it("leads to the correction, and not to a correction of its own score", async () => {
+    deps.setNow("2022-10-18T03:00:00.000Z");
+    const listLinks = async (who: string) =>
+      (await openDossier(who)).querySelectorAll(".trace a").map((link) => link.getAttribute("href")?.split("?")[0]);
+    expect(await listLinks("lan")).toContain(`/nominations/${anId("n", 2)}`);
+    expect(await listLinks("desk")).toContain(`/nominations/${anId("n", 2)}/correct-score`);
+  });
+
+  it("does not tell another unit which dossier is being corrected", async () => {
+    const other = anId("n", 3);
+    await deps.waitAt(3, "cluster-vote", { ...inBloc, ownerId: "htx-kon-tum" });
+    const { person, seats } = signedInAs("hoa");
+    const viewer = { person, seats: [{ ...seats[0]!, organisationId: "htx-kon-tum" }] };
+
+    const page = toDocument(await showDossier(deps, visitNational(viewer, { params: { id: other } })));
+    expect(readTraceTurn(page).people).toEqual(reviewer.people);
+    expect(page.toString()).not.toMatch(new RegExp(`HTX Số 2|${anId("n", 2)}`, "u"));
+  });
+});
+
+it("names no day in the email about a frozen dossier's return", async () => {
+  await deps.waitAt(1, "province-review", { state: "returned", holder: seatOf(officer) });
+  await freezeAsDesk(deps, id);
+  const nomination = (await deps.nominations.find(id))!;
+
+  const context = { nomination, season: { name: "Đợt xét" }, to: signedInAs("hoa").person, publicUrl: "" };
+  const { subject, text } = returnedMail(context, 1);
+  expect(`${subject} ${text}`).not.toMatch(/\d+\/\d+\/\d{4}|ngày \d/u);
+  expect(text).toContain("đang tạm dừng xét");
 });
 
 it("keeps the task to confirm a meeting while a ballot runs on a latecomer", async () => {
