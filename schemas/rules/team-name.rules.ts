@@ -5,6 +5,7 @@ import { findUnitKind } from "./wording/unit-kinds.rules.ts";
 /** These say "all the people of", before the name of a unit as well as a team's. */
 const staffWords = [
   "tập thể",
+  "toàn thể",
   "cơ quan",
   "cán bộ",
   "thành viên",
@@ -20,7 +21,7 @@ const staffWords = [
 
 const leadingStaffWords = new RegExp(`^(?:(?:${staffWords}|${normaliseForSearch(staffWords)})[\\s,:&\\p{Pd}]+)+`, "iu");
 
-const withoutStaffWords = (name: string): string => name.normalize("NFC").replace(leadingStaffWords, "");
+export const withoutStaffWords = (name: string): string => name.normalize("NFC").replace(leadingStaffWords, "");
 
 const splitClauses = (name: string): string[] => withoutStaffWords(name).split(/ ?[,(–] ?| - /u);
 
@@ -38,8 +39,16 @@ export function isTeamName(name: string, unitNames: readonly string[]): boolean 
   const kind = findUnitKind(opening);
   if (kind === undefined) return !knownNames.some((known) => isNameOrItsEnd(normaliseUnitName(opening), known));
 
+  if (kind === "lmhtx" && namesOtherAlliance(normaliseUnitName(opening), knownNames)) return true;
+
   const ownKinds = unitNames.flatMap((known) => findUnitKind(known) ?? []);
   return ownKinds.length > 0 && !ownKinds.includes(kind);
+}
+
+/** An alliance may commend another province's, whose award is then recorded with it. */
+function namesOtherAlliance(wording: string, unitNames: readonly string[]): boolean {
+  const locality = wording.replace(/^(?:(?:lien minh|lmhtx|lm|cac|htx|tinh|thanh pho|tp)\b\.? ?)+/u, "");
+  return !unitNames.some((name) => name.includes(locality));
 }
 
 /** "Nam Yang" is short for "HTX Nam Yang". */

@@ -43,6 +43,8 @@ const SubmissionEntry = z.object({
   /** The proposed award. This and `nominee` are set if the submission has a `kind`. */
   award: AwardCodeSchema.optional(),
   nominee: Nominee.pick({ kind: true, organisationId: true, namesake: true }).optional(),
+  /** The nominee belongs to no registered unit, so the award is recorded with the alliance. A person's mark is her post. */
+  isOutsider: z.literal(true).optional(),
   /** Written before data format 8. The nomination now notes them. */
   warnings: z.array(LegalWarning).optional(),
   /** Another decision that commended this name for the same year, as known at the drawing. It may be blank. */

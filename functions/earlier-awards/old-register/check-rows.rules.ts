@@ -1,4 +1,5 @@
-import type { UnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
+import type { UnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
+import { type Awardee, readAwardee } from "#functions/nominations/awardee-rows/read-awardee.rules.ts";
 import { getAward, grantedAwardCodes, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { ListedAward, WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
@@ -8,7 +9,6 @@ import { resolveAwardName } from "../earlier-award.rules.ts";
 import { entryForm, toEnteredAward } from "../entry-form.rules.ts";
 import { isDitto } from "./ditto.rules.ts";
 import { oldRegisterMessages, unnamedIssuer } from "./old-register.messages.ts";
-import { type Awardee, readAwardee } from "./read-awardee.rules.ts";
 import { hasMonthFirstDate, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
 
 type Cause = keyof (typeof oldRegisterMessages)["vi"]["causes"];
@@ -104,7 +104,7 @@ function readRow(row: WrittenAward, findUnits: UnitFinder, mayBeMonthFirst: bool
   if (revocation.test(`${row.award}; ${row.remarks}`.normalize("NFC"))) return "revoked";
   if ([row.name, row.unit, row.award, row.year, row.number, row.date, row.issuer].some(isDitto)) return "ditto";
   const awardee = readAwardee(row, findUnits);
-  if (typeof awardee === "string") return awardee;
+  if ("problem" in awardee) return awardee.problem;
 
   if (secondAward.test(row.award) || [row.award, row.year].some((text) => severalYears.test(text))) return "two-awards";
   if (periodInWording.test(row.year)) return "period";

@@ -1,3 +1,4 @@
+import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
 import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -14,7 +15,6 @@ import { hasSameFacts } from "../earlier-award.rules.ts";
 import { findRecordedDuplicate, listUnitEntries } from "../load-entries.ts";
 import { checkRows, type LeftOutRow } from "./check-rows.rules.ts";
 import { oldRegisterMessages } from "./old-register.messages.ts";
-import { createRegisterUnitFinder } from "./read-awardee.rules.ts";
 
 type PlanDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "nominations" | "registry">;
 
@@ -46,7 +46,7 @@ export async function planList(deps: PlanDeps, upload: Upload) {
   const at = deps.clock.now();
   const today = toLocalDate(at);
   const units = await loadAllUnits(deps, alliance);
-  const findUnits = createRegisterUnitFinder(alliance, units);
+  const findUnits = createUnitFinder(alliance, units);
   const { questions, valid, leftOut } = checkRows(rows, { findUnits, answers, language, today, sha256: deps.hasher });
 
   // Two uploads that saw the same lists get one id, so the second fails to save and is checked again.

@@ -1,6 +1,7 @@
 import {
+  awardeeHeadings,
+  combineHeadings as combine,
   employerHeadings,
-  personHeadings,
   positionHeadings,
   unitHeadings,
   workplaceHeadings,
@@ -15,10 +16,6 @@ const columns = ["name", "unit", "position", "award", "year", "number", "date", 
 export type RegisterColumn = (typeof columns)[number];
 
 const { heads } = templateText;
-
-/** Lists every heading that takes one wording from each part, in their order. Punctuation is ignored. */
-const combine = (...parts: readonly (readonly string[])[]): string[] =>
-  parts.reduce<string[]>((starts, ends) => starts.flatMap((start) => ends.map((end) => `${start} ${end}`)), [""]);
 
 const awarded = ["", "được khen", "được khen thưởng", "khen thưởng"];
 const decision = combine(["quyết định", "QĐ", "của quyết định"], ["", "khen thưởng", "công nhận"]);
@@ -44,23 +41,7 @@ export const registerTable: TableSpec<RegisterColumn> = {
   maxRows: maxListedAwards,
   helpSheets: [templateText.guide, templateText.awards],
   headings: {
-    name: {
-      ...personHeadings,
-      title: heads.name,
-      aliases: [
-        ...personHeadings.aliases,
-        ...combine(
-          ["", "Tên"],
-          ["tập thể", "cá nhân", "tập thể, cá nhân", "cá nhân, tập thể", "đơn vị, cá nhân", "HTX, cá nhân"],
-          awarded,
-        ),
-        ...combine(["Đối tượng", "Tên đối tượng", "Người"], awarded.slice(1)),
-        "Họ và tên / Tên tập thể",
-        "Họ và tên / Tên đơn vị",
-        "Tên tập thể, họ và tên cá nhân",
-      ],
-      fallbacks: ["Đối tượng", "Tên đối tượng"],
-    },
+    name: { ...awardeeHeadings, title: heads.name },
     unit: { title: heads.unit, aliases: [...workplaceHeadings, ...unitHeadings], fallbacks: employerHeadings },
     position: { title: heads.position, aliases: [...positionHeadings.aliases, ...positionHeadings.fallbacks] },
     award: {

@@ -16,9 +16,12 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { TableRefusal } from "#functions/platform/pure/tables/rows-by-header.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { unitQuestionMessages } from "../awardee-rows/unit-questions.messages.ts";
+import { UnitQuestionField } from "../awardee-rows/unit-questions.page.tsx";
 import { getSubmissionMessages } from "../province-submission/submission.messages.ts";
 import type { ListProblem } from "./check-list.rules.ts";
 import { commendationMessages } from "./commendation.messages.ts";
+import { type ListQuestion, isAnsweredByQuestion } from "./list-questions.rules.ts";
 
 export type CommendByListProps = {
   readonly season: Season;
@@ -28,20 +31,24 @@ export type CommendByListProps = {
   readonly lines: string;
   readonly linesError?: string | undefined;
   readonly problems?: readonly ListProblem[];
+  readonly questions?: readonly ListQuestion[];
   readonly refusal?: TableRefusal;
   readonly notes?: readonly TableNote[];
 };
 
 export function CommendByListPage(props: CommendByListProps) {
   const pageContext = usePageContext();
-  const { season, draftId, form, linesError, problems = [], notes = [] } = props;
+  const { season, draftId, form, questions = [], notes = [] } = props;
   const { language } = pageContext;
   const messages = commendationMessages[language];
   const { prepare, issue } = getSubmissionMessages(language, "decision");
   const path = `${pagePathname(pageContext)}?commend=${season.id}`;
 
   const refusal = describeTableRefusal(props.refusal, language, messages.unread);
+  const problems = (props.problems ?? []).filter((problem) => !isAnsweredByQuestion(problem, questions));
+  const linesError = problems.length > 0 ? messages.wrongLines : props.linesError;
   const errors = [
+    ...questions.map(({ field, name }) => ({ field, message: unitQuestionMessages[language].unanswered(name) })),
     ...(linesError === undefined ? [] : [{ field: "lines", message: linesError }]),
     ...refusal.errors,
     ...form.errors,
@@ -70,6 +77,18 @@ export function CommendByListPage(props: CommendByListProps) {
         action={draftId === undefined ? path : `${path}&draft=${draftId}`}
       >
         <CsrfField />
+        {questions.map((question) => (
+          <UnitQuestionField
+            question={question}
+            describeRow={(row) => `${row.at("name")}: ${row.name}`}
+            otherAnswers={question.outsiders.map(({ value, label }) => ({
+              value,
+              label: messages.outsiders[label],
+              hint: messages.outsiderHint,
+            }))}
+            errors={errors}
+          />
+        ))}
         <TextArea
           name="lines"
           label={messages.lines}

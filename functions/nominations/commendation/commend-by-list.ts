@@ -10,6 +10,7 @@ import { type Language, type LocalDate, Slug } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";
 import { normaliseMerit } from "../achievement-report/merit.rules.ts";
+import { createUnitFinder } from "../awardee-rows/find-units.rules.ts";
 import { refuseContradictions } from "../people-list/contradictions.rules.ts";
 import { drawAndStore, type DrawDeps } from "../province-submission/draw/draw-and-store.ts";
 import { listOwnSubmissions, type SenderRequest } from "../province-submission/sender.ts";
@@ -21,18 +22,13 @@ import {
   suggestIssuerCode,
 } from "../province-submission/submission-forms.rules.ts";
 import { getSubmissionMessages } from "../province-submission/submission.messages.ts";
-import { checkListRows, createUnitFinder, listEmployerIds } from "./check-list.rules.ts";
+import { checkListRows, listEmployerIds } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
 import { commendationMessages, listSheetText } from "./commendation.messages.ts";
 import { createDossierFinder } from "./list-dossiers.rules.ts";
-import {
-  buildListTemplate,
-  collectivesTable,
-  formatListLines,
-  parseListSheet,
-  mixedTable,
-  parseListLines,
-} from "./list-sheet.rules.ts";
+import { formatListLines, parseListLines } from "./list-lines.rules.ts";
+import { answerListQuestions, askAboutUnits } from "./list-questions.rules.ts";
+import { buildListTemplate, collectivesTable, mixedTable, parseListSheet } from "./list-sheet.rules.ts";
 import { loadKnownPeople } from "./load-known-people.ts";
 
 type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTable">;
@@ -95,17 +91,18 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
 
   const units = await deps.registry.listOrganisations(alliance.province, today);
-  const findUnits = createUnitFinder(units);
-  const rows =
-    table.outcome === "read" ? sheet.rows : parseListLines(typed, (name) => findUnits(name).length > 0, messages.line);
-  if (!rows) return show({ linesError: messages.unread["too-many"] });
-  if (rows.length === 0) return show({ linesError: messages.noList });
+  const findUnits = createUnitFinder(alliance, units);
+  const written = table.outcome === "read" ? sheet.rows : parseListLines(typed, findUnits, messages.line);
+  if (!written) return show({ linesError: messages.unread["too-many"] });
+  if (written.length === 0) return show({ linesError: messages.noList });
 
-  // A browser forgets the chosen file, so its rows come back as lines.
-  const lines = table.outcome === "read" ? formatListLines(rows) : typed;
-  const { known, dossiers } = await loadKnownPeople(deps, season, listEmployerIds(rows, findUnits), existing);
-  const { listed, problems } = checkListRows(rows, findUnits, known, createDossierFinder(dossiers, units));
-  if (problems.length > 0) return show({ lines, problems, linesError: messages.wrongLines });
+  // A browser forgets the chosen file, so its rows come back as lines. So do the answers, which are then not asked again.
+  const context = { alliance, units, findUnits, answers: request.form, sha256: deps.hasher };
+  const rows = answerListQuestions(written, context, messages.line);
+  const lines = table.outcome === "read" || rows !== written ? formatListLines(rows, findUnits) : typed;
+  const { known, dossiers } = await loadKnownPeople(deps, season, listEmployerIds(rows, context), existing);
+  const { listed, problems } = checkListRows(rows, context, known, createDossierFinder(dossiers, units));
+  if (problems.length > 0) return show({ lines, problems, questions: askAboutUnits(rows, context) });
   if (!form.values) return show({ lines });
   // A skipped row or column could hold someone's name or merit.
   if (notes.length > 0) return show({ lines }, 200);

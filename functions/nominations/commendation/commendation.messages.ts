@@ -6,6 +6,9 @@ import { maxSubmissionEntries } from "#schemas/submissions/province-submission.t
 
 export const maxNameChars = 120;
 
+/** What a line has instead of a unit, if its nominee belongs to none in the registry. */
+export const outsiderMarks = { individual: "Cá nhân ngoài danh bạ", collective: "Tập thể ngoài danh bạ" };
+
 /** The template's texts, which are Vietnamese like the decision. */
 export const listSheetText = {
   fileName: "mau-danh-sach-giay-khen.xlsx",
@@ -13,7 +16,7 @@ export const listSheetText = {
   guide: "Hướng dẫn",
   heads: { name: "Tên tập thể, cá nhân", unit: "Đơn vị", position: "Chức vụ", merit: "Thành tích" },
   notes: [
-    "Mỗi hàng một giấy khen. Tập thể: chỉ cần ghi tên đơn vị, đúng như trong danh bạ.",
+    "Mỗi hàng một giấy khen. Tập thể: chỉ cần ghi tên đơn vị. Tổ, đội, phòng: ghi thêm đơn vị vào cột “Đơn vị”.",
     "Cá nhân: ghi họ và tên, đơn vị và chức vụ. Cột “Ông/Bà” để trống cũng được.",
     "Thành tích là một câu in trên giấy khen. Nếu bỏ trống, hệ thống in câu chung.",
   ],
@@ -40,6 +43,8 @@ export const commendationMessages = defineMessages({
     template: "Tải bảng tính mẫu",
     noList: "Xin gõ danh sách hoặc chọn một bảng tính",
     wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
+    outsiders: { ...outsiderMarks, both: "Tập thể và cá nhân ngoài danh bạ" },
+    outsiderHint: "Giấy khen in đúng tên, chức vụ và nơi công tác như đã ghi",
     replaces: "Bản này thay cho bản đã soạn. Bản ký nào đã tải lên thì phải tải lên lại.",
     checkNotes: "Xin xem lưu ý ở trên và đối chiếu các dòng đã đọc được, rồi bấm soạn lần nữa.",
     dateTooEarly: (year: number) => `Ngày của quyết định không được trước năm ${year} của đợt xét`,
@@ -52,8 +57,14 @@ export const commendationMessages = defineMessages({
     problems: {
       "unknown-unit": "Danh bạ của tỉnh không có đơn vị này. Ghi đúng tên hoặc mã số của đơn vị",
       "no-unit": "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
-      "no-unit-in-position":
-        "Sau chức vụ, ghi tên đơn vị đúng như trong danh bạ của tỉnh và không ghi gì thêm. Hoặc ghi đơn vị vào cột riêng",
+      "no-name": "Ghi tên tập thể hoặc họ và tên cá nhân",
+      "two-units": "Dòng này ghi hai đơn vị khác nhau. Chỉ giữ một đơn vị",
+      "own-alliance": "Liên minh không tự tặng giấy khen cho mình. Nếu khen một phòng, ban, ghi tên phòng, ban đó",
+      "not-an-outsider": "Danh bạ của tỉnh có đơn vị này. Xóa chữ “Tập thể ngoài danh bạ”",
+      "collective-post":
+        "Tập thể không có chức vụ. Xóa chữ này, hoặc chuyển sang phần thành tích: Tên; Đơn vị; ; Thành tích",
+      "two-posts": "Dòng này ghi chức vụ ở hai chỗ. Ghi theo thứ tự: Họ và tên; Đơn vị; Chức vụ; Thành tích",
+      "address-as-merit": "Đây là địa chỉ, không phải thành tích. Xin xóa",
       "ambiguous-unit":
         "Có nhiều đơn vị trùng tên này. Thay tên bằng mã số đăng ký, hoặc bằng ô “Mã” của đơn vị trong bảng tính danh bạ",
       "name-length": `Ghi họ và tên, tối đa ${maxNameChars} ký tự`,
@@ -84,6 +95,12 @@ export const commendationMessages = defineMessages({
     template: "Download the template",
     noList: "Type the list or choose a spreadsheet",
     wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",
+    outsiders: {
+      individual: "A person outside the registry",
+      collective: "A collective outside the registry",
+      both: "A collective and people outside the registry",
+    },
+    outsiderHint: "The certificate prints the name, position and employer as they are written",
     replaces: "This replaces the paper that you are drawing again. Its signed copy must be uploaded again.",
     checkNotes: "Read the notes above and check the lines that were read, then draw again.",
     dateTooEarly: (year) => `The decision must not be dated before ${year}, the season’s year`,
@@ -96,8 +113,13 @@ export const commendationMessages = defineMessages({
     problems: {
       "unknown-unit": "The province’s registry has no such unit. Enter its name or number",
       "no-unit": "The province’s registry has no such unit. For a person, add the unit and position",
-      "no-unit-in-position":
-        "End the position with the unit’s name as the province’s registry has it, or give the unit its own column",
+      "no-name": "Enter the collective’s or the person’s name",
+      "two-units": "The line names two units. Keep one",
+      "own-alliance": "The alliance does not commend itself. For one of its departments, enter that name",
+      "not-an-outsider": "The province’s registry has this unit. Remove “Tập thể ngoài danh bạ”",
+      "collective-post": "A collective has no position. Remove this, or make it the merit: Name; Unit; ; Merit",
+      "two-posts": "The line has a position in two places. Use this order: Full name; Unit; Position; Merit",
+      "address-as-merit": "This is an address, not a merit. Remove it",
       "ambiguous-unit":
         "Several units have this name. Enter the registration number instead, or the unit’s “Mã” from the registry’s spreadsheet",
       "name-length": `Enter the full name, in at most ${maxNameChars} characters`,

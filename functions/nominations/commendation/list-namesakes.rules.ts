@@ -46,7 +46,8 @@ const isChoice = (answer: string, choice: string): boolean => normaliseForSearch
 
 /**
  * Decides which of a unit's people of one name each nominee of a list is. A known position is that person's. If the
- * unit has namesakes, or a dossier of that name, any other position needs an answer after the name.
+ * unit has namesakes, or a dossier of that name, any other position needs an answer after the name. An outsider comes
+ * with her mark.
  */
 export function identifyListed(nominees: readonly Nominee[], known: readonly KnownPerson[]): ListIdentity[] {
   const groups = new Map([...Map.groupBy(known, toKey)].map(([key, people]) => [key, summarise(people)]));
@@ -54,7 +55,13 @@ export function identifyListed(nominees: readonly Nominee[], known: readonly Kno
     const { nominee, answer } = splitAnswer(written, groups);
     const key = toKey(nominee);
     const namesakes = groups.get(key) ?? summarise();
-    return { nominee, key, namesakes, match: match(nominee, answer, namesakes) };
+    const { namesake } = written;
+    return {
+      nominee,
+      key,
+      namesakes,
+      match: namesake === undefined ? match(nominee, answer, namesakes) : { namesake },
+    };
   });
   const listedFirst = new Set(
     rows.flatMap(({ key, match: found }) => (typeof found === "object" && found.namesake === undefined ? key : [])),

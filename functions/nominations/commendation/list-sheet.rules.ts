@@ -1,6 +1,6 @@
 import {
+  awardeeHeadings,
   employerHeadings,
-  personHeadings,
   positionHeadings,
   unitHeadings,
   workplaceHeadings,
@@ -8,9 +8,10 @@ import {
 import type { SheetDataRow, TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
 import type { TableNote } from "#schemas/documents/table.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";
-import { hasVisibleText, Line } from "#schemas/primitives.ts";
+import { Line } from "#schemas/primitives.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
-import { namesTeam, type PersonName, readPersonName } from "#schemas/values/person-name.ts";
+import type { PersonName } from "#schemas/values/person-name.ts";
+import { joinNameLines, namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
 import { peopleTable } from "../people-list/people-sheet.rules.ts";
 import { noteUnusedSalutations, readSalutation, salutationHeadings } from "../people-list/salutation-column.rules.ts";
 import { listSheetText } from "./commendation.messages.ts";
@@ -23,8 +24,6 @@ export type ListColumn = Exclude<SheetColumn, "salutation">;
 /** One commendation as it was written. `at` names a cell or a typed line. */
 export type ListRow = Readonly<Record<ListColumn, string>> & {
   readonly at: (column: ListColumn) => string;
-  /** The name with its cell's line breaks. */
-  readonly nameCell?: string;
   readonly isUnnumbered?: boolean;
 };
 
@@ -41,17 +40,7 @@ export const mixedTable: TableSpec<SheetColumn> = {
   maxRows: maxSubmissionEntries,
   helpSheets: [listSheetText.guide],
   headings: {
-    name: {
-      ...personHeadings,
-      title: heads.name,
-      aliases: [
-        ...personHeadings.aliases,
-        "Tập thể, cá nhân",
-        "Tên tập thể",
-        "Họ và tên / Tên tập thể",
-        "Tên tập thể, họ và tên cá nhân",
-      ],
-    },
+    name: { ...awardeeHeadings, title: heads.name, fallbacks: [...awardeeHeadings.fallbacks, "Cán bộ"] },
     unit: { title: heads.unit, aliases: [...workplaceHeadings, ...unitHeadings], fallbacks: employerHeadings },
     position: { ...positionHeadings, title: heads.position },
     merit: {
@@ -75,80 +64,38 @@ export function parseListSheet(sheetRows: readonly SheetDataRow<SheetColumn>[]):
   readonly notes: TableNote[];
 } {
   const rows = sheetRows.map(fromSheetRow);
-  const salutations = rows.map(({ name }) => readPersonName(name).salutation);
+  const salutations = rows.map(({ name }) => readTitledName(splitPersonCell(name).name).salutation);
   return { rows, notes: noteUnusedSalutations(sheetRows, salutations) };
 }
 
 function fromSheetRow(row: SheetDataRow<SheetColumn>): ListRow {
   const { text, at, isUnnumbered } = row;
-  const name = Line.parse(text("name"));
-  return {
-    name: addTitle(name, readSalutation(row, name)),
+  const name = joinNameLines(text("name"));
+  return nameByUnit({
+    name: addTitle(name, readSalutation(row, splitPersonCell(name).name)),
     unit: Line.parse(text("unit")),
     position: Line.parse(text("position")),
     merit: Line.parse(text("merit")),
     at,
-    nameCell: text("name"),
     isUnnumbered,
-  };
-}
-
-/** The title must survive when rows come back as lines. Its colon keeps "Ông" from being read as a family name. */
-function addTitle(written: string, salutation: PersonName["salutation"]): string {
-  const { name, salutation: own } = readPersonName(written);
-  if (salutation === undefined || own !== undefined || namesTeam(name)) return written;
-
-  const titled = `${salutation}: ${written}`;
-  return readPersonName(titled).name === name ? titled : written;
-}
-
-const listMarker = /^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u;
-
-/**
- * Parses lines whose parts are separated by semicolons, or by tabs if they were pasted from a spreadsheet. After a
- * unit's name comes its merit, which may contain semicolons. Returns undefined, without parsing any line, if there are
- * too many.
- */
-export function parseListLines(
-  text: string,
-  isUnit: (name: string) => boolean,
-  nameLine: (number: number) => string,
-): ListRow[] | undefined {
-  const lines: { readonly line: string; readonly number: number }[] = [];
-  for (const [index, line] of text.split(/\r\n?|\n/u).entries()) {
-    if (!hasVisibleText(line.replace(listMarker, "").replaceAll(";", ""))) continue;
-    if (lines.length === maxSubmissionEntries) return undefined;
-    lines.push({ line, number: index + 1 });
-  }
-  return lines.map(({ line, number }): ListRow => {
-    const parts = line.replace(listMarker, "").split(line.includes("\t") ? "\t" : ";");
-    const [name = "", unit = "", position = ""] = parts.slice(0, 3).map((part) => Line.parse(part));
-    const at = () => nameLine(number);
-    const joinFrom = (start: number) =>
-      Line.parse(
-        parts
-          .slice(start)
-          .filter(hasVisibleText)
-          .map((part) => part.trim())
-          .join("; "),
-      );
-    const hasAllColumns = parts.length > 3 && (position === "" || line.includes("\t"));
-    return isUnit(name) && !hasAllColumns && !isUnit(unit)
-      ? { name, unit: "", position: "", merit: joinFrom(1), at }
-      : { name, unit, position, merit: joinFrom(3), at };
   });
 }
 
-/** Writes rows as lines that `parseListLines` reads, so that an upload can be corrected in place. */
-export const formatListLines = (rows: readonly ListRow[]): string =>
-  rows
-    .map(({ name, unit, position, merit: meritLine }) => {
-      const parts = [name, unit, position].map((part) => part.replaceAll(";", ","));
-      // A collective's address stays in its column, where it is not read as the merit.
-      if (unit !== "" && position === "") return [...parts, meritLine].join("; ");
-      return [...(position === "" ? parts.slice(0, 1) : parts), meritLine].join("; ").replace(/; $/u, "");
-    })
-    .join("\n");
+/** The title must survive when rows come back as lines. Its colon keeps "Ông" from being read as a family name. */
+function addTitle(cell: string, salutation: PersonName["salutation"]): string {
+  if (salutation === undefined || cell === "" || namesCollective(cell)) return cell;
+
+  const { name: written } = splitPersonCell(cell);
+  const { name, salutation: own } = readTitledName(written);
+  if (own !== undefined) return cell;
+  return readTitledName(`${salutation}: ${written}`).name === name ? `${salutation}: ${cell}` : cell;
+}
+
+/** A row with a unit and neither name nor post commends that unit. */
+export function nameByUnit(row: ListRow): ListRow {
+  if (row.name !== "" || row.position !== "") return row;
+  return { ...row, name: row.unit, unit: "", at: (column) => row.at(column === "name" ? "unit" : column) };
+}
 
 export function buildListTemplate(): Workbook {
   const { list, guide, notes, examples } = listSheetText;

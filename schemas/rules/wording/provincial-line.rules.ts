@@ -16,6 +16,12 @@ export function wordProvincialLine(
   return { name, about: [position, workplace, formatAddress(unit, alliance)].filter(Boolean).join(", ") };
 }
 
+/** An outsider's award is recorded with the alliance, which is not her employer, so nothing is added. */
+export function wordOutsiderLine(nominee: Nominee): { readonly name: string; readonly about: string } {
+  const { name, position = "" } = wordNominee(nominee, undefined);
+  return { name, about: position };
+}
+
 function formatAddress(unit: Pick<Organisation, "name" | "place"> | undefined, alliance: Alliance): string | undefined {
   // The national Alliance proposes units of every province.
   if (alliance.id === nationalAllianceId) return unit?.place ?? alliance.province;

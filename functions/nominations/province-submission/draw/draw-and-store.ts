@@ -242,8 +242,8 @@ function isReplacedBy(draft: ProvinceSubmission, input: DrawInput): boolean {
 
 /** An entry bears the name that the paper prints, because the answer is recorded under it. */
 function buildEntries({ kind, listed }: DrawInput, organisations: readonly Organisation[]): SubmissionEntry[] {
-  return listed.map(({ id, dossierVersion, nominee, award }) => {
-    const unit = organisations.find((one) => one.id === nominee.organisationId);
+  return listed.map(({ id, dossierVersion, nominee, award, isOutsider }) => {
+    const unit = isOutsider ? undefined : organisations.find((one) => one.id === nominee.organisationId);
     const { organisationId, namesake } = nominee;
     const { name } = wordNominee(nominee, unit);
     const entry = { name, ...(id !== undefined && { nominationId: id, dossierVersion }) };
@@ -252,6 +252,7 @@ function buildEntries({ kind, listed }: DrawInput, organisations: readonly Organ
       ...entry,
       award,
       nominee: { kind: nominee.kind, organisationId, ...(namesake !== undefined && { namesake }) },
+      ...(isOutsider && { isOutsider }),
     };
   });
 }

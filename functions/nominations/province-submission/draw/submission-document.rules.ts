@@ -10,7 +10,7 @@ import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { formatDocumentDate } from "#schemas/rules/paper-wording.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import type { WordedUnit } from "#schemas/rules/wording/nominee-wording.rules.ts";
-import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
+import { wordOutsiderLine, wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
@@ -38,6 +38,7 @@ export type BlocRanking = {
 /** `award` is the one that is proposed. */
 export type Listed = Pick<Nomination, "award" | "merit" | "nominee"> & {
   readonly ranking?: BlocRanking | undefined;
+  readonly isOutsider?: true;
 };
 
 type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
@@ -193,9 +194,10 @@ function withRanking(merit: string, { ranking }: Listed): string {
 }
 
 /** A nominee without a merit line gets the award's standard citation, as in the decision. */
-export function buildRow({ nominee, award, merit }: Listed, { organisations, alliance, season }: SubmissionFacts) {
-  const unit = organisations.find(({ id }) => id === nominee.organisationId);
-  const { name, about } = wordProvincialLine(nominee, unit, alliance);
+export function buildRow(listed: Listed, { organisations, alliance, season }: SubmissionFacts) {
+  const { nominee, award, merit, isOutsider } = listed;
+  const unit = isOutsider ? undefined : organisations.find(({ id }) => id === nominee.organisationId);
+  const { name, about } = isOutsider ? wordOutsiderLine(nominee) : wordProvincialLine(nominee, unit, alliance);
   return {
     // Only a certificate infers a form of address.
     name: nominee.salutation ? addressHolder(name, nominee) : name,

@@ -30,6 +30,28 @@ export const personHeadings = {
   fallbacks: ["Cán bộ"],
 } as const;
 
+/** Lists every heading that takes one wording from each part, in their order. Punctuation is ignored. */
+export const combineHeadings = (...parts: readonly (readonly string[])[]): string[] =>
+  parts.reduce<string[]>((starts, ends) => starts.flatMap((start) => ends.map((end) => `${start} ${end}`)), [""]);
+
+const awarded = ["được khen", "được khen thưởng", "khen thưởng"];
+const awardeeKinds = ["tập thể", "cá nhân", "tập thể, cá nhân", "cá nhân, tập thể", "đơn vị, cá nhân", "HTX, cá nhân"];
+
+/** The column that names both collectives and people. */
+export const awardeeHeadings = {
+  ...personHeadings,
+  aliases: [
+    ...personHeadings.aliases,
+    ...combineHeadings(["", "Tên"], awardeeKinds, ["", "hộ gia đình"], ["", ...awarded]),
+    ...combineHeadings(["", "Tên"], ["tập thể, hộ gia đình, cá nhân"], ["", ...awarded]),
+    ...combineHeadings(["Đối tượng", "Tên đối tượng", "Người"], awarded),
+    "Họ và tên / Tên tập thể",
+    "Họ và tên / Tên đơn vị",
+    "Tên tập thể, họ và tên cá nhân",
+  ],
+  fallbacks: ["Đối tượng", "Tên đối tượng"],
+} as const;
+
 export const positionHeadings = {
   aliases: ["Chức vụ", "Chức danh"],
   fallbacks: ["Chức vụ, đơn vị công tác", "Chức vụ, đơn vị", "Chức vụ, nơi công tác"],

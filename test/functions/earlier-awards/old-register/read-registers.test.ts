@@ -4,9 +4,9 @@ import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts"
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { checkRows } from "#functions/earlier-awards/old-register/check-rows.rules.ts";
 import { oldRegisterMessages, templateText } from "#functions/earlier-awards/old-register/old-register.messages.ts";
-import { createRegisterUnitFinder } from "#functions/earlier-awards/old-register/read-awardee.rules.ts";
 import { readRegister } from "#functions/earlier-awards/old-register/read-register.ts";
 import { buildRegisterTemplate } from "#functions/earlier-awards/old-register/register-table.rules.ts";
+import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { aSheet, writeSheets } from "#test/functions/platform/tables/upload-table.ts";
 
@@ -14,7 +14,7 @@ const { causes } = oldRegisterMessages.vi;
 const aUnit = (id: string, name: string, more = {}) =>
   Organisation.parse({ id, name, kind: "cooperative", province: "Kon Tum", from: "2010-01-01", ...more });
 const alliance = aUnit("lm", "Liên minh HTX tỉnh Kon Tum", { kind: "provincial-alliance" });
-const findUnits = createRegisterUnitFinder(alliance, [
+const findUnits = createUnitFinder(alliance, [
   aUnit("suoi-mo", "HTX Suối Mơ"),
   aUnit("doi-che", "Hợp tác xã Đồi Chè", { calledBefore: ["HTX Chè Xanh"] }),
   aUnit("huong-sen", "HTX Nông nghiệp Hương Sen"),

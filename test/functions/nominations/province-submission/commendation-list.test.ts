@@ -2,13 +2,10 @@
 
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
-import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
-import {
-  formatListLines,
-  mixedTable,
-  parseListLines,
-  parseListSheet,
-} from "#functions/nominations/commendation/list-sheet.rules.ts";
+import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
+import { checkListRows } from "#functions/nominations/commendation/check-list.rules.ts";
+import { formatListLines, parseListLines } from "#functions/nominations/commendation/list-lines.rules.ts";
+import { mixedTable, parseListSheet } from "#functions/nominations/commendation/list-sheet.rules.ts";
 import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
 import { serveSeasonEdit } from "#functions/seasons/edit/serve-season-edit.ts";
 import { readRecords } from "#functions/serving/http/uploaded-table.ts";
@@ -27,9 +24,10 @@ const units = [
   { id: "hoa-1", name: "HTX Hòa Bình" },
   { id: "hoa-2", name: "HTX Hoa Bính" },
 ].map((unit) => Organisation.parse({ ...unit, kind: "cooperative", province: "Bình Sơn", from: "2010-01-01" }));
-const findUnits = createUnitFinder(units);
-const parse = (text: string) => parseListLines(text, (name) => findUnits(name).length > 0, String)!;
-const check = (text: string) => checkListRows(parse(text), findUnits);
+const alliance = { ...units[1]!, id: "lm", name: "Liên minh HTX tỉnh Bình Sơn", kind: "provincial-alliance" } as const;
+const findUnits = createUnitFinder(alliance, units);
+const parse = (text: string) => parseListLines(text, findUnits, String)!;
+const check = (text: string) => checkListRows(parse(text), { alliance, findUnits });
 const sen = { kind: "collective", name: "HTX Hương Sen", organisationId: "sen" };
 const an = { kind: "individual", name: "Lê An", position: "Giám đốc", organisationId: "sen" };
 
@@ -50,17 +48,17 @@ it.each([
 ])("reads the line %j, also after writing it again", (line, expected) => {
   const listed = [{ award: "COMMENDATION", ...expected }];
   expect(check(line)).toEqual({ listed, problems: [] });
-  expect(check(formatListLines(parse(line))).listed).toEqual(listed);
+  expect(check(formatListLines(parse(line), findUnits)).listed).toEqual(listed);
 });
 
 it.each([
   ["HTX Hương Sem; HTX Hương Sen; Thành viên", "unknown-unit"],
   ["HTX Hoa Binh", "ambiguous-unit"],
   ["Lê An", "no-unit"],
-  ["Lê An; ; Giám đốc HTX Hương Sem", "no-unit-in-position"],
+  ["Lê An; ; Giám đốc HTX Hương Sem", "unknown-unit"],
   ["Lê An; ; Giám đốc HTX Hoa Binh", "ambiguous-unit"],
   ["Lê An; ; HTX Hương Sen", "no-position"],
-  ["Tổ sản xuất số 1; HTX Hương Sen; Tổ sản xuất", "unknown-unit"],
+  ["Tổ sản xuất số 1; HTX Hương Sen; Tổ sản xuất", "collective-post"],
   ["Lê An; HTX Hương Sen", "no-position"],
   [`HTX Hương Sen; ${"a".repeat(201)}`, "long-merit"],
   ["HTX Hương Sen; Dẫn đầu 🏆", "unprintable"],
@@ -83,8 +81,8 @@ it.each([
   const { rows, notes } = parseListSheet(table.outcome === "read" ? table.rows : []);
 
   const read = { listed: [{ award: "COMMENDATION", nominee }], problems: [] };
-  expect(checkListRows(rows, findUnits)).toEqual(read);
-  expect(check(formatListLines(rows))).toEqual(read);
+  expect(checkListRows(rows, { alliance, findUnits })).toEqual(read);
+  expect(check(formatListLines(rows, findUnits))).toEqual(read);
   expect(notes.flatMap(({ examples }) => examples.map(({ at }) => at))).toEqual(notedCells);
 });
 
@@ -171,8 +169,8 @@ it("keeps its season from being removed, although a list makes no nominations", 
 });
 
 it("shows what it read before drawing, if a column was not understood", async () => {
-  const reply = await upload("Người được khen,Đơn vị\nY Hòa,HTX Pô Kô\n");
-  expect([reply.status, String(reply.body)]).toEqual([200, expect.stringContaining("Người được khen")]);
+  const reply = await upload("Người nhận,Đơn vị\nY Hòa,HTX Pô Kô\n");
+  expect([reply.status, String(reply.body)]).toEqual([200, expect.stringContaining("Người nhận")]);
 });
 
 it("refuses the rows under the heading of another award", async () => {
@@ -283,7 +281,10 @@ it("takes from a sheet the damaged name of a registered unit, and no new damaged
   const table = readRecords(await readSpreadsheet(Buffer.from(csv)), mixedTable);
   const rows = table.outcome === "read" ? parseListSheet(table.rows).rows : [];
 
-  const { listed, problems } = checkListRows(rows, createUnitFinder([{ ...units[0]!, name: "HTX Su?i M?" }]));
+  const { listed, problems } = checkListRows(rows, {
+    alliance,
+    findUnits: createUnitFinder(alliance, [{ ...units[0]!, name: "HTX Su?i M?" }]),
+  });
   expect(listed[0]?.nominee).toEqual({ ...sen, name: "HTX Su?i M?" });
   expect(problems.map(({ cell, problem }) => `${cell} ${problem}`)).toEqual(["A3 garbled", "A4 garbled"]);
 });

@@ -2,7 +2,8 @@
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { checkListRows, createUnitFinder } from "#functions/nominations/commendation/check-list.rules.ts";
+import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
+import { checkListRows } from "#functions/nominations/commendation/check-list.rules.ts";
 import { mixedTable, parseListSheet } from "#functions/nominations/commendation/list-sheet.rules.ts";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import type { TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
@@ -60,7 +61,9 @@ async function askAboutCommended(file: Uint8Array, storedName = "Y Bạc") {
   const table = await uploadTable(file, mixedTable);
   const rows = table.outcome === "read" ? parseListSheet(table.rows).rows : [];
   const known = [{ name: storedName, organisationId: sen.id }];
-  return checkListRows(rows, createUnitFinder([sen]), known).problems.map(({ cell }) => cell);
+  return checkListRows(rows, { alliance: sen, findUnits: createUnitFinder(sen, []) }, known).problems.map(
+    ({ cell }) => cell,
+  );
 }
 
 const peopleHeader = "STT|Họ và tên|Chức vụ|Đơn vị|Thành tích";
@@ -134,7 +137,7 @@ describe("a person's name", () => {
     const units = ["Tên HTX|Giám đốc|Cán bộ lập hồ sơ|Email", `HTX Sâm|${doubtful}`, "HTX Cam||Lê Ba (KT)|b@a.example"];
     expect(await loadUnits(xlsx(units))).toEqual({ asked: ["B2", "C3"] });
     expect(await askAboutPeople(people)).toEqual(["B2"]);
-    expect(await askAboutCommended(people)).toEqual(["B2"]);
+    expect(await askAboutCommended(xlsx([peopleHeader, "1|Lê Văn An\nLê Văn Ba|Kế toán|HTX Sen"]))).toEqual(["B2"]);
     expect(listAskedCells((await registrySheetDriver(deps).upload("admin", staff(doubtful))).page)).toEqual(["A2"]);
   });
 

@@ -28,6 +28,10 @@ const writtenOut = new RegExp(`(?<!\\S)(?:${longestFirst(abbreviations.keys())})
 const abbreviation = new RegExp(longestFirst(Object.keys(spellings)), "gu");
 const joinedAbbreviations = new RegExp(`(?<!\\S)(?:${abbreviation.source}){2,6}(?!\\S)`, "gu");
 
+/** A province has few alliances, so that kind does tell units apart. */
+export const isCommonWord = (word: string): boolean =>
+  (Object.hasOwn(spellings, word) && word !== "lmhtx") || ["xa", "tinh"].includes(word);
+
 const placeRank = String.raw`(?:xã|phường|thị trấn|thị xã|huyện|thành phố|tp\.?)`;
 const placeName = String.raw`(?: [\p{L}\d'’]+){1,3}`;
 const address = new RegExp(
@@ -35,6 +39,21 @@ const address = new RegExp(
   "iu",
 );
 const laterFate = / ?\((?:nay là [^()]+|đã (?:giải thể|sáp nhập)[^()]*)\)?$/iu;
+
+const rankedPlace = new RegExp(
+  String.raw`^(?:${placeRank}|quận|tỉnh)(?! (?:viên|hội|ủy|uỷ|đoàn|đội)(?!\S))${placeName}$`,
+  "iu",
+);
+/** These ranks are everyday words too, as in "Bản lĩnh", so the name after them needs a capital. */
+const smallPlace =
+  /^(?:(?:[Tt]hôn|[Ll]àng|[Ấấ]p|[Bb]uôn|[Bb]ản|[Xx]óm|[Kk]hóm|[Kk]hu phố|[Tt]ổ dân phố|[Đđ]ường|TDP|TT|TX) |(?:X|P|H|Q|TT|TX|TP)\. ?)[\p{Lu}\d]\S*(?: [\p{Lu}\d]\S*){0,3}$/u;
+const streetNumber = /^(?:[Ss]ố (?:nhà )?)?\d+\S*(?: đường)?(?: \p{Lu}\S*){2,4}$|^(?:[Ss]ố (?:nhà )?)\d+\S*$/u;
+
+/** Whether a text opens with a place and its rank, such as "xã An Lạc, huyện Chư Sê", or with a house number. */
+export function isAddress(text: string): boolean {
+  const [first = ""] = text.normalize("NFC").split(/ ?[,;(]| [-–] |\.$| (?=(?:xã|phường|huyện|tỉnh) \p{Lu})/u);
+  return [rankedPlace, smallPlace, streetNumber].some((pattern) => pattern.test(first));
+}
 
 /** Removes an address, or what became of the unit, from the end of its name. */
 export const dropUnitRemark = (text: string): string =>
