@@ -45,6 +45,9 @@ export function LineList({ lines }: { readonly lines: readonly PaperLine[] }) {
           {/* Unlike the lines of one paper, the rows of a register differ in their years and decisions. */}
           {entry.listed &&
             ` (${entry.year}), ${entry.number}, ${formatShortDate(entry.date)}. ${oldRegisterMessages[language].place(entry.listed)}`}
+          {entry.listed?.remark !== undefined && (
+            <strong>. {oldRegisterMessages[language].remark(entry.listed.remark)}</strong>
+          )}
         </li>
       ))}
     </ol>

@@ -66,6 +66,7 @@ export function EntryPage(props: EntryPageProps) {
         </p>
       )}
       <EntrySummary entry={entry} unit={unit} />
+      <RegisterRemark {...props} />
       <Scan {...props} />
       {corrects && isOpenEntry(entry) && lines.length > 0 && (
         <>
@@ -82,6 +83,12 @@ export function EntryPage(props: EntryPageProps) {
       <OnwardLinks {...props} />
     </Layout>
   );
+}
+
+/** An office wrote its remarks for itself, so the unit does not see them. */
+function RegisterRemark({ entry: { listed }, mayOpenList = false }: EntryPageProps) {
+  const { remark } = oldRegisterMessages[usePageContext().language];
+  return mayOpenList && listed?.remark !== undefined ? <p>{remark(listed.remark)}</p> : null;
 }
 
 function OnwardLinks({ entry, unit, actions, mayOpenList = false }: EntryPageProps) {

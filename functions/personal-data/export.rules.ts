@@ -91,6 +91,7 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       decision: `${entry.number}, ${formatShortDate(entry.date)}, ${entry.issuer}`,
       state: earlierAwardMessages[language].states[entry.state],
       reason: (entry.withdrawn ?? entry.answered)?.reason,
+      text: entry.listed?.remark,
       files: entry.files.map((file) => file.name).join("; "),
     })),
   };

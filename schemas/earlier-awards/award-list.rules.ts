@@ -14,13 +14,13 @@ export function selectPart({ entries }: Pick<AwardList, "entries">, entryId: str
 /** Builds the waiting entry of a list's row. */
 export const toListedEntry = (
   { id: listId, entered }: Pick<AwardList, "entered" | "id">,
-  { sheet, row, wording, ...facts }: ListedAward,
+  { sheet, row, wording, remark, ...facts }: ListedAward,
   { isFirst = false } = {},
 ): EarlierAward => ({
   ...facts,
   files: [],
   state: "waiting",
-  listed: { listId, sheet, row, wording, isFirst },
+  listed: { listId, sheet, row, wording, ...(remark !== undefined && { remark }), isFirst },
   entered,
   version: 0,
 });
@@ -30,6 +30,7 @@ export const toListedAward = (entry: EarlierAward): ListedAward => ({
   sheet: entry.listed?.sheet ?? "",
   row: entry.listed?.row ?? 0,
   wording: entry.listed?.wording ?? "",
+  remark: entry.listed?.remark,
 });
 
 /** Whether two entries were loaded from one row of a register, even if its wording was answered differently. */

@@ -14,6 +14,12 @@ export const maxWrittenChars = 500;
 const place = { sheet: z.string().max(maxWrittenChars), row: NonNegativeInt };
 const cell = z.string().max(maxWrittenChars);
 
+/** What a register says about a row besides its award, in the row or above it. A doubtful one may deny the award. */
+export const Remark = z.object({ text: cell, isHeading: z.boolean(), isDoubtful: z.boolean() });
+export type Remark = z.infer<typeof Remark>;
+
+export const maxRemarks = 6;
+
 /** A row of an office's old register, as it is written. `year` may come from a heading. */
 export const WrittenAward = z.object({
   ...place,
@@ -29,8 +35,7 @@ export const WrittenAward = z.object({
   birthYear: cell,
   /** The headings above it that state no year. */
   headings: cell,
-  /** Its cells in the columns that are not read. */
-  remarks: cell,
+  remarks: z.array(Remark).max(maxRemarks),
 });
 export type WrittenAward = z.infer<typeof WrittenAward>;
 
@@ -52,7 +57,7 @@ export const ListedAward = EarlierAward.pick({
   number: true,
   date: true,
   issuer: true,
-}).extend({ ...place, wording: cell });
+}).extend({ ...place, wording: cell, remark: cell.optional() });
 export type ListedAward = z.infer<typeof ListedAward>;
 
 const Act = EarlierAward.shape.entered;
@@ -61,7 +66,7 @@ export const AwardListSummary = z.object({
   id: Id,
   allianceId: Slug,
   count: NonNegativeInt,
-  /** The hash of the rows that its preview showed, by which a repeated form is recognised. */
+  /** The hash of the rows that its preview showed and of their ticks, by which a repeated form is recognised. */
   digest: Digest,
   /** While it is `loading` or `withdrawing`, its entries are being written, and a follow-up finishes that. */
   state: z.enum(["loading", "loaded", "withdrawing", "withdrawn"]),

@@ -5,6 +5,7 @@ import { awardScope } from "./award-claims.rules.ts";
 import { selectNomineeAwards } from "./award-history.rules.ts";
 import { parseCitation } from "./award-standing.rules.ts";
 import { hasSameNumber } from "./decisions/decision-number.rules.ts";
+import { nameOtherIssuers } from "./decisions/issuers.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 
 type AwardRecord = Pick<PastAward, "award" | "citation" | "entry" | "revokedBy" | "year">;
@@ -39,13 +40,15 @@ const isForOneYear = (a: AwardRecord, b: AwardRecord): boolean =>
 
 const noLimit = { once: false, pledged: false, perCluster: false };
 
-/** People cite a paper in their own words, so only its number and its year or date are compared. */
+/** People cite a paper in their own words, so only its number, its year or date, and its issuer are compared. */
 function citeOnePaper(a: AwardRecord, b: AwardRecord): boolean {
   if (a.citation === undefined || b.citation === undefined)
     return isForOneYear(a, b) && [a, b].some((one) => (one.citation ?? one.revokedBy) === undefined);
   const [first, second] = [parseCitation(a.citation), parseCitation(b.citation)];
   const isSameDay = first.date !== undefined && first.date === second.date;
-  return hasSameNumber(first, second) && (a.year === b.year || isSameDay);
+  // An award of the catalogue has one grantor, however it is cited, but any body may grant a "Giấy khen".
+  const areOfTwoBodies = !isAwardCode(a.award) && nameOtherIssuers(first.number, second.number);
+  return hasSameNumber(first, second) && (a.year === b.year || isSameDay) && !areOfTwoBodies;
 }
 
 /**

@@ -3,13 +3,14 @@ import { type Awardee, readAwardee } from "#functions/nominations/awardee-rows/r
 import { getAward, grantedAwardCodes, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { ListedAward, WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
+import { unnamedIssuer } from "#schemas/rules/decisions/issuers.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch, normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { resolveAwardName } from "../earlier-award.rules.ts";
 import { entryForm, toEnteredAward } from "../entry-form.rules.ts";
 import { isDitto } from "./ditto.rules.ts";
-import { oldRegisterMessages, unnamedIssuer } from "./old-register.messages.ts";
-import { hasMonthFirstDate, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
+import { oldRegisterMessages } from "./old-register.messages.ts";
+import { type DateOrder, readDateOrder, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
 
 type Cause = keyof (typeof oldRegisterMessages)["vi"]["causes"];
 
@@ -48,11 +49,11 @@ type ReadRow = {
 /** Sorts a register's rows into valid ones, those that are left out, and those that wait for a question's answer. */
 export function checkRows(rows: readonly WrittenAward[], context: CheckContext) {
   const { causes } = oldRegisterMessages[context.language];
-  const mayBeMonthFirst = hasMonthFirstDate(rows);
+  const dateOrder = readDateOrder(rows);
   const leftOut: LeftOutRow[] = [];
   const allRead: ReadRow[] = [];
   for (const row of rows) {
-    const read = readRow(row, context.findUnits, mayBeMonthFirst);
+    const read = readRow(row, context.findUnits, dateOrder);
     if (typeof read === "string") leftOut.push({ row, cause: causes[read] });
     else allRead.push(read);
   }
@@ -91,8 +92,6 @@ function findNamesakes(rows: readonly ReadRow[]): ReadRow[] {
     .flat();
 }
 
-const revocation =
-  /(?<!\p{L})(?:thu hồi|h(?:ủy|uỷ) (?:bỏ|quyết định|qđ)|(?:đã|bị) h(?:ủy|uỷ)|không được (?:khen|tặng|duyệt))(?!\p{L})/iu;
 const yearInWording = /[\s,(–-]*(?:năm )?(?<![\d/-])((?:19|20)\d\d)\)?$/iu;
 const periodInWording = /\d{4} ?[-–] ?\d{4}\)?$/u;
 const severalYears = /\d{4} ?(?:[,;&]|và) ?(?:năm )?\d{4}\)?$/iu;
@@ -100,8 +99,7 @@ const secondAward =
   /(?:khen|cờ|chương|thi đua|xuất sắc|tiên tiến|\b(?:bk|gk|knc|cstđ)).*(?:[,;+&]| và) ?(?:(?:giấy|bằng) khen|cờ|(?:huân|k[ỷỉ] niệm) chương|chiến s[ĩỹ]|bk|gk|knc|cstđ(?:cs)?)(?!\p{L})/iu;
 const yearCell = /^(?:năm:? ?)?(\d)[., ]?(\d{3})(?:[.,]00?)?$/iu;
 
-function readRow(row: WrittenAward, findUnits: UnitFinder, mayBeMonthFirst: boolean): ReadRow | Cause {
-  if (revocation.test(`${row.award}; ${row.remarks}`.normalize("NFC"))) return "revoked";
+function readRow(row: WrittenAward, findUnits: UnitFinder, dateOrder: DateOrder): ReadRow | Cause {
   if ([row.name, row.unit, row.award, row.year, row.number, row.date, row.issuer].some(isDitto)) return "ditto";
   const awardee = readAwardee(row, findUnits);
   if ("problem" in awardee) return awardee.problem;
@@ -113,7 +111,7 @@ function readRow(row: WrittenAward, findUnits: UnitFinder, mayBeMonthFirst: bool
   const wording = awardYear === undefined ? row.award : row.award.replace(yearInWording, "");
   if (!/\p{L}{2}/u.test(wording)) return "no-award";
 
-  const decision = readDecision(row, mayBeMonthFirst);
+  const decision = readDecision(row, dateOrder);
   if (typeof decision === "string") return decision;
 
   const year = row.year === "" ? awardYear : row.year.replace(yearCell, "$1$2");

@@ -43,6 +43,7 @@ export function ListedAwards({ caption, rows }: { readonly caption: string; read
         place: (
           <div>
             {messages.place(award)} {state}
+            {award.remark !== undefined && <span class="facts">{messages.remark(award.remark)}</span>}
           </div>
         ),
       }))}

@@ -3,8 +3,8 @@ import { withCount } from "#schemas/values/plural.ts";
 
 type Place = { readonly sheet: string; readonly row: number };
 
-/** Stored as the issuer where neither the register nor the award's name gives one. */
-export const unnamedIssuer = "cơ quan không ghi trong sổ";
+/** Stands for an empty cell in a stored remark. */
+export const emptyCellText = "(để trống)";
 
 export const templateText = {
   fileName: "Mẫu sổ khen thưởng cũ.xlsx",
@@ -74,6 +74,15 @@ export const oldRegisterMessages = defineMessages({
     previewTitle: "Xem trước sổ khen thưởng cũ",
     previewLead: (count: number) => `Đã đọc ${count} hàng. Chưa có gì được ghi.`,
     changed: "Chưa ghi, vì danh sách đã khác lần xem trước. Xin xem lại",
+    noneTicked: "Chưa ghi, vì ông/bà chưa đánh dấu hàng nào",
+    remark: (text: string) => `Sổ ghi: “${text}”`,
+    toTick: (count: number) => `${count} hàng chỉ được ghi nếu ông/bà đánh dấu`,
+    toTickHint:
+      "Các hàng này có ghi chú mà hệ thống không hiểu, hoặc gần giống một hàng đã nạp. Chỉ đánh dấu khen thưởng đã được tặng, còn hiệu lực và chưa nạp.",
+    tickAll: (count: number) => `Cả ${count} hàng sau`,
+    mended: (loaded: string) => `Khác với hàng đã nạp: ${loaded}.`,
+    mendedNext: "Nếu hàng đã nạp sai, hãy rút hàng đó rồi gửi lại tệp.",
+    notMended: "Chỉ đánh dấu nếu đây là hai khen thưởng khác nhau.",
     wordings: "Mỗi cách ghi sau là khen thưởng nào?",
     wordingRows: (count: number, first: string) => `${count} hàng. ${first}${count > 3 ? "; …" : ""}`,
     choose: "Chọn khen thưởng",
@@ -89,7 +98,7 @@ export const oldRegisterMessages = defineMessages({
     leftOutNext: "Có thể sửa các hàng này và gửi lại cả tệp sau. Hàng đã ghi sẽ không bị ghi hai lần.",
     written: "Sổ ghi",
     cause: "Lý do",
-    repeats: (place: Place) => `Trùng với khen thưởng ở trên. ${placeVi(place)}`,
+    repeats: (place: Place) => `Trùng với một hàng khác. ${placeVi(place)}`,
     causes: {
       "no-name": "Thiếu tên. Nếu khen tập thể, ghi tên đơn vị vào cột tên",
       "not-a-name": "Ô tên cần ghi họ và tên của một người. Chuyển chức vụ, ghi chú sang cột khác",
@@ -110,7 +119,9 @@ export const oldRegisterMessages = defineMessages({
       date: "Không đọc được ngày quyết định. Ghi đủ ngày/tháng/năm, ví dụ: 18/01/2024",
       "date-order": "Sổ có ngày ghi tháng trước, nên không rõ ngày này. Sửa mọi ngày thành ngày/tháng/năm",
       "two-dates": "Hàng này có hai ngày khác nhau. Mỗi hàng ghi một quyết định",
-      revoked: "Sổ ghi là đã thu hồi, hủy hoặc không được khen",
+      "swapped-date":
+        "Excel có thể đã đảo ngày và tháng ở ô này, vì nó không nhận các ngày sau ngày 12 trong sổ. Xem quyết định rồi gõ lại kèm chữ “ngày”, ví dụ: ngày 9/1/2019",
+      submission: "Hàng này chỉ ghi tờ trình. Nếu đã được khen thưởng, ghi số và ngày của quyết định",
       skipped: "Ông/bà đã chọn bỏ qua cách ghi này",
       recorded: "Đã có trong hệ thống",
       "other-answer": "Hàng này đã được nạp thành một khen thưởng khác. Muốn đổi, rút hàng đã nạp trước",
@@ -137,7 +148,7 @@ export const oldRegisterMessages = defineMessages({
       source: "Nạp từ sổ cũ",
       list: "Xem hoặc rút cả danh sách",
       confirmHint:
-        "Xin đối chiếu tên, danh hiệu, năm, số và ngày với sổ khen thưởng. Hàng nào sai, bấm vào tên và chọn “Không xác nhận” trước.",
+        "Xin đối chiếu tên, danh hiệu, năm, số và ngày với sổ khen thưởng, và đọc ghi chú của từng hàng. Hàng nào sai, bấm vào tên và chọn “Không xác nhận” trước.",
       waitingNext:
         "Một người khác sẽ đối chiếu với sổ khen thưởng. Người nạp và người được khen thưởng không tự xác nhận.",
       compared: "Tôi đã đối chiếu với sổ khen thưởng",
@@ -165,6 +176,15 @@ export const oldRegisterMessages = defineMessages({
     previewTitle: "Preview of the old register",
     previewLead: (count) => `Rows read: ${count}. Nothing is saved yet.`,
     changed: "Nothing was saved, because the list differs from your last preview. Check it again",
+    noneTicked: "Nothing was saved, because you ticked no row",
+    remark: (text) => `The register says: “${text}”`,
+    toTick: (count) => `${withCount(count, "row")} to save only if you tick`,
+    toTickHint:
+      "These rows have a remark that the system cannot read, or resemble a loaded row. Tick only an award that was granted, still stands and is not loaded yet.",
+    tickAll: (count) => `All these ${withCount(count, "row")}`,
+    mended: (loaded) => `It differs from the loaded row: ${loaded}.`,
+    mendedNext: "If the loaded row is wrong, withdraw it and upload the file again.",
+    notMended: "Tick only if they are two different awards.",
     wordings: "Which award does each wording mean?",
     wordingRows: (count, first) => `${withCount(count, "row")}. ${first}${count > 3 ? "; …" : ""}`,
     choose: "Choose an award",
@@ -180,7 +200,7 @@ export const oldRegisterMessages = defineMessages({
     leftOutNext: "You can correct these rows and upload the whole file later. No row is saved twice.",
     written: "As written",
     cause: "Cause",
-    repeats: (place) => `It repeats an award above. ${placeEn(place)}`,
+    repeats: (place) => `It repeats another row. ${placeEn(place)}`,
     causes: {
       "no-name": "The name is missing. For a collective, write the unit under the names",
       "not-a-name": "The cell must hold one person’s full name. Move a post or remark to another column",
@@ -201,7 +221,9 @@ export const oldRegisterMessages = defineMessages({
       date: "The decision’s date is unreadable. Write day/month/year, for example: 18/01/2024",
       "date-order": "Another date begins with its month, so this one is ambiguous. Write all as day/month/year",
       "two-dates": "The row has two different dates. Write one decision in each row",
-      revoked: "The register says that it was revoked, cancelled or not granted",
+      "swapped-date":
+        "Excel may have swapped this day and month, because it took no day after the 12th as a date. Check the decision and retype it with the word “ngày”, for example: ngày 9/1/2019",
+      submission: "The row cites only a submission. If it was granted, write the decision’s number and date",
       skipped: "You chose to leave this wording out",
       recorded: "It is already on record",
       "other-answer": "This row was loaded as another award. To change that, withdraw the loaded row first",
@@ -232,7 +254,7 @@ export const oldRegisterMessages = defineMessages({
       source: "Loaded from the old register",
       list: "See or withdraw the whole list",
       confirmHint:
-        "Compare each name, award, year, number and date with the register. First open any wrong row and choose “Refuse”.",
+        "Compare each name, award, year, number and date with the register, and read each row’s remark. First open any wrong row and choose “Refuse”.",
       waitingNext:
         "Somebody else will compare it with the register. Neither the person who loaded it nor the awardee can confirm it.",
       compared: "I have compared it with the register",

@@ -11,6 +11,9 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import type { LeftOutRow, WordingQuestion } from "./check-rows.rules.ts";
 import { ListedAwards } from "./listed-awards.page.tsx";
 import { oldRegisterMessages } from "./old-register.messages.ts";
+import { joinRemarks } from "./remarks.rules.ts";
+import { RowsToTick } from "./rows-to-tick.page.tsx";
+import type { Tick } from "./rows-to-tick.rules.ts";
 import { uploadPath } from "./upload-register.page.tsx";
 
 type Props = {
@@ -20,8 +23,10 @@ type Props = {
   readonly units: readonly Organisation[];
   readonly questions: readonly WordingQuestion[];
   readonly leftOut: readonly LeftOutRow[];
-  /** The user asked to save, but the list is no longer the one that she saw. */
-  readonly hasChanged: boolean;
+  readonly ticks: readonly Tick[];
+  readonly previewDigest: string;
+  /** Why nothing was saved, although the user asked for it. */
+  readonly problem: "changed" | "noneTicked" | undefined;
   /** The questions were shown before. */
   readonly marksUnanswered: boolean;
 };
@@ -34,7 +39,9 @@ export function PreviewPage({
   units,
   questions,
   leftOut,
-  hasChanged,
+  ticks,
+  previewDigest,
+  problem,
   marksUnanswered,
 }: Props) {
   const { language } = usePageContext();
@@ -43,13 +50,14 @@ export function PreviewPage({
   const errors = marksUnanswered
     ? open.map(({ field, wording }) => ({ field, message: messages.unanswered(wording) }))
     : [];
-  const isReady = open.length === 0 && list.count > 0;
+  const isAnswered = open.length === 0;
+  const isReady = isAnswered && list.count + ticks.length > 0;
   const unitNames = new Map(units.map(({ id, name }) => [id, name]));
 
   return (
     <Layout title={messages.previewTitle} width="board">
       <ErrorSummary errors={errors} />
-      {hasChanged && <Notice kind="warning" title={messages.changed} />}
+      {problem && <Notice kind="warning" title={messages[problem]} />}
       <PageHead
         title={messages.previewTitle}
         caption={alliance.name}
@@ -61,20 +69,23 @@ export function PreviewPage({
         <CsrfField />
         <input type="hidden" name="register" value={JSON.stringify(register)} />
         <Questions questions={questions} errors={errors} />
-        {isReady && (
+        {isAnswered && <RowsToTick ticks={ticks} unitNames={unitNames} />}
+        {isAnswered && list.count > 0 && (
           <ListedAwards
             caption={messages.ready(list.count)}
             rows={list.pending.map((award) => ({ award, unitName: unitNames.get(award.organisationId) }))}
           />
         )}
-        {open.length === 0 && <p>{isReady ? messages.needsAnother : messages.nothingNew}</p>}
+        {isAnswered && <p>{isReady ? messages.needsAnother : messages.nothingNew}</p>}
         <div class="acts">
           {isReady && (
-            <Button name="seen" value={list.digest}>
+            <Button name="seen" value={previewDigest}>
               {messages.save}
             </Button>
           )}
-          {questions.length > 0 && <Button kind={open.length > 0 ? "primary" : "secondary"}>{messages.preview}</Button>}
+          {questions.length + ticks.length > 0 && (
+            <Button kind={isAnswered ? "secondary" : "primary"}>{messages.preview}</Button>
+          )}
           <a href={uploadPath(alliance)}>{messages.otherFile}</a>
         </div>
       </form>
@@ -97,7 +108,16 @@ function LeftOutRows({ rows }: { readonly rows: readonly LeftOutRow[] }) {
         ]}
         rows={rows.map(({ row, cause, href }) => ({
           place: messages.place(row),
-          written: [row.name, row.position, row.unit, row.award, row.year, row.number, row.date]
+          written: [
+            row.name,
+            row.position,
+            row.unit,
+            row.award,
+            row.year,
+            row.number,
+            row.date,
+            joinRemarks(row.remarks),
+          ]
             .filter(Boolean)
             .join(" · "),
           cause: href === undefined ? cause : <a href={href}>{cause}</a>,

@@ -2,7 +2,15 @@ import { parseMonthFirst, parseSheetDate } from "#functions/platform/pure/tables
 import type { WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 
-export type DecisionProblem = "date" | "date-order" | "no-date" | "no-number" | "number" | "two-dates";
+export type DecisionProblem =
+  | "date"
+  | "date-order"
+  | "no-date"
+  | "no-number"
+  | "number"
+  | "submission"
+  | "swapped-date"
+  | "two-dates";
 
 /** `code` is the end of the number, such as `QĐ-UBND`. It and `issuer` are empty if the row has none. */
 export type WrittenDecision = {
@@ -33,17 +41,54 @@ const listDates = ({ number, date }: DecisionCells): string[] => [
   ...(date === "" ? [] : splitDates(date)),
 ];
 
-/** One date such as 12/31/2023 makes 01/02/2024 in the same file ambiguous. */
-export const hasMonthFirstDate = (rows: readonly DecisionCells[]): boolean =>
-  rows.flatMap(listDates).some((text) => !parseSheetDate(text) && parseMonthFirst(text) !== undefined);
+/** What a register's other dates show about the order of day and month in one that could be either. */
+export type DateOrder = { readonly mayBeTypedMonthFirst: boolean; readonly mayBeStoredMonthFirst: boolean };
+
+/** A date cell arrives in this form. */
+const storedDate = /^\d{4}-\d\d-\d\d$/u;
+const dateThatExcelTakes = /^\d{1,2}[/-]\d{1,2}[/-]\d{4}$/u;
+const monthsInYear = 12;
+
+/**
+ * One date such as 12/31/2023 makes 01/02/2024 in the same file ambiguous. An Excel that expects the month first stores
+ * a typed 9/1/2019 as 1 September, and betrays itself by leaving 14/01/2020 as text.
+ */
+export function readDateOrder(rows: readonly DecisionCells[]): DateOrder {
+  const countLateDays = (form: RegExp) =>
+    rows.filter(({ date }) => form.test(date) && Number(parseSheetDate(date)?.slice(-2)) > monthsInYear).length;
+  const leftAsText = countLateDays(dateThatExcelTakes);
+  return {
+    mayBeTypedMonthFirst: rows
+      .flatMap(listDates)
+      .some((text) => !parseSheetDate(text) && parseMonthFirst(text) !== undefined),
+    // Several people may have typed into one file, so a late day that is stored does not clear the others.
+    mayBeStoredMonthFirst: leftAsText > 0 && leftAsText >= countLateDays(storedDate),
+  };
+}
+
+function mayBeSwapped(cell: string): boolean {
+  const [, month, day] = cell.split("-");
+  return storedDate.test(cell) && Number(day) <= monthsInYear && day !== month;
+}
+
+const submission = /^(?:tờ trình|to trinh|ttr)(?!\p{L})|\d ?[/ -] ?(?:ttr?|t\.tr)(?!\p{L})/iu;
+const decisionWord = /q[đd]|quyết định/iu;
+
+/** Whether a number's code names another kind of paper than a decision, or only an issuer, as in `12/TB-LM`. */
+export const lacksDecisionCode = (number: string): boolean =>
+  /\d ?\/ ?\p{L}/u.test(number) && !decisionWord.test(number);
 
 /** Reads a decision from its own cells, or from one such as `QĐ số 04/QĐ-LM ngày 9/1/2024 của Liên minh tỉnh`. */
-export function readDecision(cells: DecisionCells, mayBeMonthFirst: boolean): WrittenDecision | DecisionProblem {
+export function readDecision(cells: DecisionCells, order: DateOrder): WrittenDecision | DecisionProblem {
+  if (submission.test(cells.number) && !/[/ -]q[đd]/iu.test(cells.number)) return "submission";
+
   const written = listDates(cells);
   const [date, another] = [...new Set(written.map((text) => parseSheetDate(text) ?? ""))];
   if (date === "" || another === "") return "date";
   if (another !== undefined) return "two-dates";
-  if (mayBeMonthFirst && written.some((text) => parseMonthFirst(text) !== undefined)) return "date-order";
+  if (order.mayBeTypedMonthFirst && written.some((text) => parseMonthFirst(text) !== undefined)) return "date-order";
+  // A date in the number's cell is text, and confirms the other.
+  if (order.mayBeStoredMonthFirst && written.length === 1 && mayBeSwapped(cells.date)) return "swapped-date";
 
   const rest = cells.number.replaceAll(writtenDate, " ").replaceAll(dateLead, " ").replaceAll(/\s+/gu, " ");
   const numberText = rest.replaceAll(punctuationAtEnds, "").replace(numberLead, "");

@@ -9,11 +9,21 @@ import {
 import { readStoredDay } from "#functions/platform/pure/tables/sheet-dates.ts";
 import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
 import type { NamedTable, Table, TableNote } from "#schemas/documents/table.ts";
-import { maxListedAwards, maxWrittenChars, type WrittenAward } from "#schemas/earlier-awards/award-list.ts";
+import {
+  maxListedAwards,
+  maxRemarks,
+  maxWrittenChars,
+  type Remark,
+  type WrittenAward,
+} from "#schemas/earlier-awards/award-list.ts";
 import { Line } from "#schemas/primitives.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { resolveDittos } from "./ditto.rules.ts";
+import { emptyCellText } from "./old-register.messages.ts";
+import { lacksDecisionCode } from "./read-decision.rules.ts";
 import { collectivesTable, type RegisterColumn, registerTable } from "./register-table.rules.ts";
+import { findStrayRemarks, isVerdictColumn, meritHeading, putDoubtsFirst, readRemarkCells } from "./remarks.rules.ts";
+import { mapRowHeadings } from "./row-headings.rules.ts";
 import { isPeriodHeading, mapHeadingYears, readSheetYear, readStatedYear } from "./sheet-years.rules.ts";
 
 type RegisterRow = SheetDataRow<RegisterColumn>;
@@ -84,6 +94,7 @@ function readSheet(table: Table): {
 function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, read: readonly RegisterRow[]) {
   const records = resolveDittos(read.filter((row) => !isHeading(row)));
   const findYear = createYearFinder(table, spec, records);
+  const listRemarks = createRemarkLister(table, spec, records);
 
   return records.map((row): Omit<WrittenAward, "sheet"> => {
     const text = (column: RegisterColumn) => cut(Line.parse(row.text(column)));
@@ -101,19 +112,39 @@ function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, rea
       issuer: text("issuer"),
       birthYear: /(?:19|20)\d\d/u.exec(readUnread(row, birthHeading))?.[0] ?? "",
       headings: cut(headings.filter((heading) => heading !== "" && readStatedYear(heading) === undefined).join(", ")),
-      remarks: cut(
-        row
-          .listUnread()
-          .map((cell) => cell.text)
-          .join("; "),
-      ),
+      remarks: listRemarks(row),
     };
   });
 }
 
+function createRemarkLister(table: NamedTable, spec: TableSpec<RegisterColumn>, records: readonly RegisterRow[]) {
+  const awards = records.filter(({ text }) => spec.columns.filter((column) => text(column) !== "").length > 1);
+  const headerRows = findHeader(table, spec)?.rows ?? [];
+  const headings = mapRowHeadings(table, headerRows, new Set(awards.map(({ number }) => number)));
+  const verdictColumns = [...new Set(awards.flatMap(listFilledColumns))].filter(isVerdictColumn);
+
+  return (row: RegisterRow): Remark[] => {
+    const gaps = verdictColumns.filter((heading) => !listFilledColumns(row).includes(heading));
+    const unusual = [
+      ...gaps.map((heading) => `${heading}: ${emptyCellText}`),
+      ...[row.text("number")].filter(lacksDecisionCode),
+    ];
+    const remarks = [
+      ...unusual.map((text) => ({ text, isHeading: false, isDoubtful: true })),
+      ...findStrayRemarks(spec.columns.map((column) => row.text(column))),
+      ...readRemarkCells(row.listUnread()),
+      ...(headings.get(row.number) ?? []),
+    ];
+    return putDoubtsFirst(remarks)
+      .slice(0, maxRemarks)
+      .map((remark) => ({ ...remark, text: cut(Line.parse(remark.text)) }));
+  };
+}
+
+const listFilledColumns = (row: RegisterRow): string[] => row.listUnread().map(({ heading }) => heading);
+
 // These patterns match headings without accents.
 const birthHeading = /\b(?:nam|ngay) sinh\b/u;
-const meritHeading = /\b(?:thanh tich|noi dung|ly do|trich yeu)\b/u;
 const otherYearHeading = /^nam\b(?! (?:sinh|thanh lap|vao)\b)|\bnam$/u;
 
 /** Returns a row's text in the unread columns that have such a heading. */

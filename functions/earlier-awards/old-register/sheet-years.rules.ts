@@ -15,7 +15,7 @@ const wholeDate = /(?<=\b(?:qd|quyet dinh)\b.*)\d{1,2}[/.-]\d{1,2}[/.-]\d{4}/gu;
 const total = /^(?:tong|cong)\b/u;
 
 /** A heading may have its numbering and a count in cells of their own. */
-const maxHeadingCells = 3;
+export const maxHeadingCells = 3;
 
 const fold = (text: string): string => normaliseForSearch(convertLegacyFont(text.slice(0, 300)));
 

@@ -12,7 +12,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { finishAwardList, requestBudgetSeconds } from "./finish-list.ts";
 import { templateText } from "./old-register.messages.ts";
-import { listOwnLists, planList } from "./plan-list.ts";
+import { hashListForm, listOwnLists, planList } from "./plan-list.ts";
 import { PreviewPage } from "./preview.page.tsx";
 import { readRegister } from "./read-register.ts";
 import { buildRegisterTemplate } from "./register-table.rules.ts";
@@ -103,7 +103,8 @@ async function previewOrSave(
 
   const seen = form.get("seen");
   const unfinished = (await listOwnLists(deps, alliance)).find(({ state }) => state === "withdrawing");
-  const shown = lists.find(({ digest }) => digest === seen) ?? unfinished;
+  const formDigest = seen === null ? undefined : hashListForm(deps, seen, form);
+  const shown = lists.find(({ digest }) => digest === formDigest) ?? unfinished;
   if (shown) return seeOther(routes.oldAwardList(shown.id));
 
   const { language } = pageContext;
@@ -117,8 +118,16 @@ async function previewOrSave(
   });
   const { list, questions } = plan;
   const isAnswered = questions.every(({ answer }) => answer !== undefined);
-  if (!isAnswered || list.count === 0 || list.digest !== seen) {
-    const props = { ...plan, alliance, register, hasChanged: seen !== null, marksUnanswered: form.has("register") };
+  const isSeen = plan.previewDigest === seen;
+  if (!isAnswered || list.count === 0 || !isSeen) {
+    const unsaved = isSeen ? "noneTicked" : "changed";
+    const props = {
+      ...plan,
+      alliance,
+      register,
+      problem: seen === null ? undefined : unsaved,
+      marksUnanswered: form.has("register"),
+    } as const;
     return htmlReply(pageContext, PreviewPage, props, !isAnswered && form.has("register") ? 422 : 200);
   }
 

@@ -19,6 +19,7 @@ import { readEarlierAwards } from "#functions/reports/export/export-earlier-awar
 import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import { getAward } from "#schemas/catalogue/awards.ts";
 import { rowsPerPart } from "#schemas/earlier-awards/award-list.rules.ts";
 import { maxListedAwards } from "#schemas/earlier-awards/award-list.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -134,7 +135,7 @@ describe("the preview", () => {
     const { text } = await upload(
       aFile([aRow("Lê Văn An"), aRow("Ông Lê Văn An"), aRow("Lê Văn Ba", merit, "HTX Bến Cũ")]),
     );
-    expect(text).toMatch(/Hàng 3 .*Trùng với khen thưởng ở trên\. Hàng 2 Hàng 4 .*không có đơn vị này/u);
+    expect(text).toMatch(/Hàng 3 .*Trùng với một hàng khác\. Hàng 2 Hàng 4 .*không có đơn vị này/u);
     expect(text).toContain("1 khen thưởng sẽ được ghi");
   });
 
@@ -149,6 +150,83 @@ describe("the preview", () => {
   it("refuses a file past the limit, and names it", async () => {
     const page = await upload(aFile(Array.from({ length: 401 }, () => aRow("Lê Văn An"))));
     expect([page.status, page.alerts.join("")]).toEqual([422, expect.stringContaining("tối đa 400 hàng")]);
+  });
+});
+
+const listTicks = (preview: Page) =>
+  preview.forms[0]!.querySelectorAll("[name=keep]").map((box) => box.getAttribute("value")!);
+const listNames = async () =>
+  (await deps.earlierAwards.listByOrganisation(unitId)).map(({ nominee }) => nominee).toSorted();
+const withRemarks = (rows: string[]) => aFile(rows).replace("Số QĐ", "Số QĐ;Ghi chú");
+
+describe("a row with a remark", () => {
+  const file = () => withRemarks([aRow("Lê Văn An"), `${aRow("Lê Văn Ba")};Không đạt`, `${aRow("Lê Văn Tư")};Trao bù`]);
+
+  it("is saved only if it is ticked, also when the form is sent again with another tick", async () => {
+    const preview = await upload(file());
+    expect(preview.text).toMatch(/Lê Văn Ba.*Ghi chú: Không đạt.*Lê Văn Tư.*Trao bù.*1 khen thưởng sẽ được ghi/u);
+    const [refused, late] = listTicks(preview);
+
+    await save(preview, { keep: late! });
+    expect((await withoutWrites(deps, () => save(preview, { keep: refused! }))).text).toContain("Chưa ghi");
+    expect(await listNames()).toEqual(["Lê Văn An", "Lê Văn Tư"]);
+  });
+
+  it("shows the remark to its confirmer and not to its unit", async () => {
+    const preview = await upload(file());
+    await save(preview, { keep: listTicks(preview)[1]! });
+    const entries = await deps.earlierAwards.listByOrganisation(unitId);
+    const open = async (who: Viewer, name: string) => {
+      const { id } = entries.find(({ nominee }) => nominee === name)!;
+      return parsePage(await showEntry(deps, visitProvince(who, { params: { id } }))).text;
+    };
+    const officer = { ...mai, seats: [{ ...mai.seats[0], role: "officer" as const, organisationId: unitId }] };
+    expect(await open(mai, "Lê Văn An")).toMatch(/Lê Văn Tư.*Ghi chú: Trao bù/u);
+    expect(await open(officer, "Lê Văn Tư")).not.toContain("Trao bù");
+  });
+
+  it("puts in doubt the other row of its award", async () => {
+    const preview = await upload(aFile([aRow("Lê Văn An"), "II. Đã thu hồi", aRow("Lê Văn An")]));
+    expect((await withoutWrites(deps, () => save(preview))).text).toContain("chưa đánh dấu hàng nào");
+  });
+
+  it("does not make a later medal a repeat", async () => {
+    const medal = aRow("Lê Văn An", getAward("MEDAL_COOP").name.vi);
+    await load(withRemarks([`${medal.replace("2020", "2019").replace("12/", "9/")};Không đạt`, medal]));
+    expect(await deps.earlierAwards.listByOrganisation(unitId)).toMatchObject([{ year: 2020 }]);
+  });
+});
+
+describe("a mended file", () => {
+  it.each([
+    ["an accent", "Ba", "Bá"],
+    ["a name", "Ba", "Bảy"],
+    ["a number", "12/", "21/"],
+    ["a year", "2020", "2019"],
+    ["a date", "18/01", "19/01"],
+    ["a unit", /;[^;]+/u, ";Liên minh HTX tỉnh"],
+    ["a remark", /$/u, ";Đã thu hồi"],
+  ])("with %s names the loaded row, and links to it", async (_, before, after) => {
+    const { entryIds } = await load();
+    const mended = aRow("Lê Văn Ba").replace(before, after);
+    const preview = await upload(withRemarks([aRow("Lê Văn An"), mended, aRow("Lê Văn Chín")]));
+    expect(preview.text).toMatch(/Khác với hàng đã nạp: Lê Văn Ba, .*\(2020\), 12\/QĐ-UBND, 18\/01\/2021/u);
+    expect(preview.text).not.toContain("sẽ được ghi");
+    expect(preview.links.map(({ href }) => href)).toContain(`/earlier-awards/${entryIds[1]}`);
+  });
+
+  it("adds a colleague with other accents if she is ticked", async () => {
+    await load();
+    const preview = await upload(aFile([aRow("Lê Văn Bá")]));
+    await save(preview, { keep: listTicks(preview)[0]! });
+    expect(await listNames()).toHaveLength(4);
+  });
+
+  it("is not seen in next year's file, or in one that has grown", async () => {
+    await load();
+    const nextYear = aFile().replaceAll("2021", "2022").replaceAll("2020", "2021");
+    const grown = aFile(["Lê Văn Bá", ...three].map((name) => aRow(name)));
+    expect([listTicks(await upload(nextYear)), listTicks(await upload(grown))]).toEqual([[], []]);
   });
 });
 

@@ -52,6 +52,7 @@ async function check(file: Uint8Array | string) {
         one.date,
       ].join("|"),
     ),
+    doubts: valid.map(({ row }) => row.remarks.flatMap(({ text, isDoubtful }) => (isDoubtful ? text : [])).join("|")),
     years: valid.map(({ award }) => award.year),
     leftOut: leftOut.map(({ row, cause }) => [row.row, cause]),
   };
@@ -90,7 +91,7 @@ describe("registers as offices keep them", () => {
 
   it("reads merged years and names, under a header of two rows", async () => {
     const result = await check(writeSheets({ "Tổng hợp": aSheet(byUnit, ["E3:F3", "B5:B6", "C5:C6", "A2:H2"]) }));
-    expect(result).toMatchObject({ awards: byUnitAwards, leftOut: [], unasked: 0 });
+    expect(result).toMatchObject({ awards: byUnitAwards, leftOut: [], unasked: 0, doubts: ["", "", ""] });
     expect(result.questions).toEqual([
       "Bằng khen (UBND tỉnh, QĐ-UBND) ×1",
       "Bằng khen (LMHTX Việt Nam, QĐ-LMHTXVN) ×1",
@@ -270,7 +271,8 @@ describe("a row", () => {
     [{ date: "9/1/24" }, causes.date],
     [{ date: "31/2/2024" }, causes.date],
     [{ date: "" }, causes["no-date"]],
-    [{ note: "Đã thu hồi năm 2024" }, causes.revoked],
+    [{ number: "27/TTr-LM" }, causes.submission],
+    [{ number: "Tờ trình số 27" }, causes.submission],
     [{ year: "2022-2023" }, causes.period],
     [{ year: "23" }, "bốn chữ số"],
     [{ year: "2025" }, "không được sau năm ký"],
@@ -286,9 +288,9 @@ describe("a row", () => {
     expect(awards).toEqual(["An", "Ba", "Tư"].map((name) => `suoi-mo|@Lê Văn ${name}|GK|2023|4/QĐ|2024-01-09`));
   });
 
-  it("is revoked like the row above if its remark is a ditto mark", async () => {
-    const { leftOut } = await checkOne({ note: "Đã thu hồi" }, { name: "Lê Văn Ba", note: "nt" });
-    expect(leftOut).toEqual([2, 3].map((number) => [number, causes.revoked]));
+  it("has the remark of the row above if its own is a ditto mark", async () => {
+    const { doubts } = await checkOne({ note: "Đã thu hồi" }, { name: "Lê Văn Ba", note: "nt" });
+    expect(doubts).toEqual(["Ghi chú: Đã thu hồi", "Ghi chú: Đã thu hồi"]);
   });
 
   it("takes no ditto mark across a heading", async () => {
@@ -341,5 +343,74 @@ describe("a row", () => {
       ...numbers.map((number, index) => ({ award: index ? "Bằng  khen." : "bằng khen", number })),
     );
     expect(questions).toEqual(["bằng khen (QĐ-UBND) ×2", "Bằng khen. (QĐ-LMHTXVN) ×1"]);
+  });
+});
+
+describe("what may deny an award", () => {
+  const header = ["STT", "Tên tập thể, cá nhân", "Hình thức", "Năm", "Số quyết định", "Ngày ký"];
+  const row = [1, "HTX Suối Mơ", "GK", 2023, "4/QĐ-LM", "9/1/2024"];
+
+  it.each([
+    ["Ghi chú", "Không đạt", true],
+    ["Ghi chú", "Hủy", true],
+    ["Ghi chú", "sếp bảo để sang năm", true],
+    ["Ghi chú", "Đạt?", true],
+    ["Ghi chú", "Giấy khen", true],
+    ["", "x", true],
+    ["Đạt", "0", true],
+    ["Ngày thu hồi", "12/3/2024", true],
+    ["Lý do", "Nộp hồ sơ muộn", true],
+    ["Thành tích", "Không đủ điều kiện", true],
+    ["Trích yếu", "V/v thu hồi Giấy khen", true],
+    ["Chức vụ", "Giám đốc (đã rút)", true],
+    ["Thành tích", "Làm tốt công tác thu hồi nợ", false],
+    ["Thành tích", "Tiêu hủy rác đúng quy định", false],
+    ["Ghi chú", "Đã trao dịp 11/4", false],
+    ["Ghi chú", "-", false],
+    ["Kết quả", "Đạt", false],
+    ["Tiền thưởng", "500.000", false],
+  ])("a cell under “%s” with “%s”: %s", async (heading, text, isDoubtful) => {
+    const { doubts } = await check(
+      csv([
+        [...header, "Địa chỉ", heading],
+        [...row, "Ia Chim", text],
+      ]),
+    );
+    expect(doubts).toEqual([isDoubtful ? expect.stringContaining(text) : ""]);
+  });
+
+  const revoked = "Đã thu hồi";
+  it.each<[string, unknown[][], string[]]>([
+    ["a numbered heading", [header, row, ["II", revoked], row, ["III", "Cá nhân"], row], ["", revoked, ""]],
+    ["a heading among the names", [header, row, [null, revoked], row], ["", revoked]],
+    ["a heading above years", [header, [revoked], ["Năm 2022"], row, ["Năm 2023"], row], [revoked, revoked]],
+    ["a heading within a year", [header, ["Năm 2022"], [revoked], row, ["Năm 2023"], row], [revoked, ""]],
+    ["a note above rows", [header, row, ["Ghi chú: các HTX sau bị loại"], row], ["", "Ghi chú: các HTX sau bị loại"]],
+    ["a title", [["DANH SÁCH ĐỀ NGHỊ KHEN THƯỞNG"], header, row], ["DANH SÁCH ĐỀ NGHỊ KHEN THƯỞNG"]],
+    ["a letterhead", [["LIÊN MINH HTX TỈNH KON TUM", "Kon Tum, ngày 2 tháng 3 năm 2025"], header, row], [""]],
+    ["a district and its total", [header, ["I", "Huyện Sa Thầy"], row, ["Cộng: 1"], row], ["", ""]],
+    ["a gap among results", [[...header, "Kết quả"], [...row, "Đạt"], row], ["", "Kết quả: (để trống)"]],
+    ["another kind of paper", [header, row.with(4, "4/TB-LM"), row.with(4, "4")], ["4/TB-LM", ""]],
+  ])("%s", async (_, rows, doubts) => {
+    expect(await check(csv(rows))).toMatchObject({ doubts });
+  });
+
+  it("a tab", async () => {
+    const sheet = aSheet([header, row]);
+    expect((await check(writeSheets({ "Sổ KT": sheet, "Chờ ký": sheet }))).doubts).toEqual(["", "Chờ ký"]);
+  });
+});
+
+describe("a date that Excel stored", () => {
+  const stored = (month: number, day: number) => new Date(2024, month - 1, day, 12);
+
+  it.each<[string, unknown[], number[]]>([
+    ["is doubtful beside a late day that stayed text", ["14/01/2024", stored(9, 1), stored(3, 3)], [3]],
+    ["is trusted if late days are stored too", ["14/01/2024", stored(9, 1), stored(1, 15), stored(1, 16)], []],
+    ["is trusted beside text that no Excel takes", ["ngày 14/01/2024", stored(9, 1)], []],
+  ])("%s", async (_, dates, doubtfulRows) => {
+    const rows = dates.map((date) => ["HTX Suối Mơ", "GK", 2023, "4/QĐ", date]);
+    const file = writeSheets({ Sổ: aSheet([["Họ và tên", "Hình thức", "Năm", "Số QĐ", "Ngày ký"], ...rows]) });
+    expect((await check(file)).leftOut).toEqual(doubtfulRows.map((number) => [number, causes["swapped-date"]]));
   });
 });

@@ -17,6 +17,7 @@ const aRow = (award: string, year: number, fields: Partial<PastAward> = {}): Pas
 const cited = (award: string, year: number, paper: number, fields: Partial<PastAward> = {}) =>
   aRow(award, year, { citation: `${paper}/QĐ, ${year}-10-01`, ...fields });
 const certificate = (citation: string, year = 2022) => aRow("MERIT_CHAIR", year, { citation });
+const anyBodys = (citation: string) => aRow("Giấy khen", 2022, { citation });
 const revoked = { revokedBy: "9/QĐ" };
 
 describe("two records of one nominee", () => {
@@ -49,6 +50,10 @@ describe("two records of one nominee", () => {
     ["the same in another year", aRow("MERIT_CHAIR", 2021), certificate("1/QĐ"), false],
     ["the same, but revoked", aRow("MERIT_CHAIR", 2022, revoked), certificate("1/QĐ"), false],
     ["another body's award on two papers", cited("Cờ chuyên đề", 2022, 1), cited("Cờ chuyên đề", 2022, 2), false],
+    ["one number from two bodies", anyBodys("3/QĐ-LM"), anyBodys("3/QĐ-UBND"), false],
+    ["the same, named in words", anyBodys("3/QĐ-UBND của UBND xã"), anyBodys("3/QĐ-UBND của UBND huyện"), false],
+    ["one body in two wordings", anyBodys("3/QĐ-LM của LMHTX tỉnh"), anyBodys("03/QĐ-LMHTX của Liên minh"), true],
+    ["one grantor under two codes", certificate("3/QĐ-CT"), certificate("3/QĐ-LMHTXVN"), true],
   ])("%s", (_case, a, b, isOne) => {
     expect([findSameAward(a, [b]), findSameAward(b, [a])]).toEqual(isOne ? [b, a] : [undefined, undefined]);
   });

@@ -1,0 +1,105 @@
+import type { Remark } from "#schemas/earlier-awards/award-list.ts";
+import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+
+/*
+ * An office has endless ways to note that a row is no award. So these patterns list what is known to be harmless, and
+ * any other remark or heading is doubtful. They match text without accents.
+ */
+
+/** Builds a pattern from lists of phrases. The longest comes first, so that it is matched whole. */
+function phrases(...lists: readonly string[]): RegExp {
+  const all = lists.flatMap((list) => list.split(", ")).toSorted((one, other) => other.length - one.length);
+  return new RegExp(`\\b(?:${all.join("|")})\\b`, "gu");
+}
+
+/** A question mark, a star or a cross may be all that marks a row. */
+const filler = /^[\d\s.,:;/()&"_-]*$/u;
+
+const consistsOf = (known: RegExp, text: string): boolean =>
+  filler.test(normaliseForSearch(text).replaceAll(known, ""));
+
+const times = "ngay, thang, nam, dot, lan, dip, nhan dip, ky niem, thanh lap, dai hoi, tong ket, so ket, nhiem ky";
+const occasions = "dot xuat, chuyen de, thuong xuyen, hang nam, thuong nien";
+
+const harmlessRemark = phrases(
+  "ghi chu, ket qua, tinh trang, trang thai, dat, duoc khen, da khen, duoc duyet, da duyet, con hieu luc",
+  "da trao, da nhan, da phat, da trao tang, da nhan thuong, ghi lai, tap the, ca nhan",
+  times,
+  occasions,
+);
+
+const harmlessHeading = phrases(
+  "so, so theo doi, danh sach, ds, bang, tong hop, th, thong ke, ket qua, phu luc, kem theo, cong tac, du lieu, data",
+  String.raw`sheet\d*, trang tinh\d*, trang_tinh\d*, kt\d*, tdkt, khen, khen thuong, thi dua, duoc khen, duoc khen thuong`,
+  "cu, cac, cua, va, cap, tu, den, nay, truoc, giai doan, tong, cong, tong cong, duoc tang, danh hieu, hinh thuc",
+  "tap the, ca nhan, ho gia dinh, don vi, can bo, thanh vien, nguoi, htx, hop tac xa, kinh te tap the, quy tin dung",
+  "giay khen, bang khen, co, ky niem chuong, huan chuong, lao dong, chien s[iy], co so, xuat sac, tien tien, gk, bk, knc",
+  "cstd, cstdcs, qd, quyet dinh, ngay ky, lien minh, lm, lmhtx, lmhtxvn, viet nam, ubnd, uy ban nhan dan, chu tich",
+  "thu tuong, chinh phu, nha nuoc, trung uong, bo, nganh, ban chap hanh, van phong, tinh, huyen, thanh pho",
+  "cong hoa xa hoi chu nghia, doc lap, tu do, hanh phuc",
+  times,
+  occasions,
+);
+
+/** A place or a bloc has a name of its own, which no list holds. */
+const ownName =
+  /(?<!\bcap )\b(?:tinh|thanh pho|tp\.?|huyen|thi xa|phuong|khoi|cum)(?: [a-z]+){2}\b|^[a-z]+ [a-z]+(?=, ngay)/gu;
+
+/** Only a second guard, for text that is otherwise trusted. It needs the accents: "Huy" is a name. */
+const refusal =
+  /(?<!\p{L})(?:(?:không|chưa|ko) (?:đạt|được|đủ|khen|xét|duyệt|công nhận|có (?:qđ|quyết định))|(?:đã|bị|xin) (?:rút|loại)|(?<!tiêu |phân )h(?:ủy|uỷ)|(?:đang|mới|đã) (?:đề nghị|trình)|^đề nghị|dự kiến|bị thu hồi|thu hồi(?= (?:giấy|bằng|cờ|danh hiệu|qđ|quyết định|khen|theo|năm)|\P{L}*$))(?!\p{L})/iu;
+
+const hintsAtRefusal = (text: string): boolean => refusal.test(text.normalize("NFC"));
+
+/** Reads a heading, a title or a tab's name. */
+export function readHeading(text: string): Remark {
+  const isHarmless = consistsOf(harmlessHeading, normaliseForSearch(text).replaceAll(ownName, ""));
+  return { text, isHeading: true, isDoubtful: !isHarmless || hintsAtRefusal(text) };
+}
+
+export const meritHeading = /\b(?:thanh tich|noi dung|ly do|trich yeu)\b/u;
+/** A bare "Lý do" may as well be the reason for a refusal. */
+const remarkHeading = /\b(?:ghi chu|ket qua|tinh trang|trang thai|thu hoi|huy|khong|chua)\b|^ly do$/u;
+/** These describe the awardee or the paper, and not what became of the award. */
+const factHeading =
+  /\b(?:sinh|gioi tinh|dan toc|que quan|dia chi|dien thoai|sdt|email|ma so|mst|cccd|cmnd|linh vuc|nganh nghe|dai dien|tien thuong|so tien|muc thuong|nguoi ky|to trinh|thanh lap)\b|^(?:nam|nu|huyen|xa|khoi|cum)$|^nam (?!\d)/u;
+const verdictHeading = /\b(?:ket qua|dat|duyet|duoc khen)\b/u;
+const negativeHeading = /\b(?:khong|chua)\b/u;
+
+type UnreadCell = { readonly heading: string; readonly text: string };
+
+/** Reads a row's cells in the columns that are not part of an award. */
+export function readRemarkCells(cells: readonly UnreadCell[]): Remark[] {
+  return cells.flatMap(({ heading, text }) => {
+    const column = normaliseForSearch(heading);
+    const isFact = !remarkHeading.test(column) && (meritHeading.test(column) || factHeading.test(column));
+    if ((isFact && !hintsAtRefusal(text)) || /^[\s.…_–-]*$/u.test(text)) return [];
+
+    const labelled = heading === "" ? text : `${heading}: ${text}`;
+    // Under "Đạt", a 0 means no.
+    const isHarmless = /\p{L}/u.test(text) && consistsOf(harmlessRemark, labelled);
+    return { text: labelled, isHeading: false, isDoubtful: !isHarmless };
+  });
+}
+
+/** Whether a column says which rows were granted, so that a gap in it is a remark too. */
+export function isVerdictColumn(heading: string): boolean {
+  const column = normaliseForSearch(heading);
+  return verdictHeading.test(column) && !negativeHeading.test(column) && !meritHeading.test(column);
+}
+
+/** Finds a remark that was typed into a cell of the award itself, as in `Giám đốc (đã rút)`. */
+export const findStrayRemarks = (texts: readonly string[]): Remark[] =>
+  texts.filter(hintsAtRefusal).map((text) => ({ text, isHeading: false, isDoubtful: true }));
+
+export const putDoubtsFirst = (remarks: readonly Remark[]): Remark[] =>
+  remarks.toSorted((one, other) => Number(other.isDoubtful) - Number(one.isDoubtful));
+
+/** A list is stored as one item, with up to 400 of these. */
+const maxStoredChars = 200;
+
+/** Joins a row's remarks for its readers, the doubtful ones first. */
+export function joinRemarks(remarks: readonly Remark[]): string {
+  const joined = [...new Set(putDoubtsFirst(remarks).map(({ text }) => text))].join(" · ");
+  return joined.length > maxStoredChars ? `${joined.slice(0, maxStoredChars).toWellFormed()}…` : joined;
+}

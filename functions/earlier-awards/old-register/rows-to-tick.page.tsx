@@ -1,0 +1,64 @@
+import { CheckboxGroup } from "#functions/platform/components/forms/choices.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { ListedAward } from "#schemas/earlier-awards/award-list.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { describeRow } from "./mended-rows.rules.ts";
+import { oldRegisterMessages } from "./old-register.messages.ts";
+import { joinRemarks } from "./remarks.rules.ts";
+import { type Tick, tickField } from "./rows-to-tick.rules.ts";
+
+type Props = { readonly ticks: readonly Tick[]; readonly unitNames: ReadonlyMap<string, string> };
+
+/** Asks about the rows that may be no awards, or may be loaded already. None is ticked for the uploader. */
+export function RowsToTick({ ticks, unitNames }: Props) {
+  const { language } = usePageContext();
+  const messages = oldRegisterMessages[language];
+  if (ticks.length === 0) return null;
+
+  const describe = (award: ListedAward) => {
+    const unitName = unitNames.get(award.organisationId);
+    const nominee = unitName === award.nominee ? award.nominee : `${award.nominee} (${unitName})`;
+    return `${messages.place(award)}: ${describeRow({ ...award, nominee }, language)}`;
+  };
+  const options = ticks.map((tick) => {
+    const [first, second] = tick.awards;
+    return {
+      value: tick.value,
+      label: first && !second ? describe(first) : messages.tickAll(tick.awards.length),
+      hint: <TickHint tick={tick} describe={describe} />,
+    };
+  });
+  return (
+    <CheckboxGroup
+      name={tickField}
+      label={messages.toTick(ticks.flatMap(({ awards }) => awards).length)}
+      hint={messages.toTickHint}
+      options={options}
+      values={ticks.filter(({ isTicked }) => isTicked).map(({ value }) => value)}
+    />
+  );
+}
+
+type HintProps = { readonly tick: Tick; readonly describe: (award: ListedAward) => string };
+
+function TickHint({ tick: { awards, doubts, mends }, describe }: HintProps) {
+  const { language } = usePageContext();
+  const messages = oldRegisterMessages[language];
+  return (
+    <>
+      {doubts.length > 0 && <strong>{messages.remark(joinRemarks(doubts))} </strong>}
+      {mends && (
+        <>
+          {messages.mended(describeRow(mends, language))}{" "}
+          <a href={routes.earlierAward(mends.id)}>{messages.mendedNext}</a> {messages.notMended}
+        </>
+      )}
+      {awards.length > 1 &&
+        awards.map((award) => (
+          <span class="facts">
+            {describe(award)}. {award.remark}
+          </span>
+        ))}
+    </>
+  );
+}
