@@ -35,6 +35,7 @@ export type SubmissionStore = {
   readonly findAnswer: (id: Id, answerId: Id) => Promise<SubmissionAnswer | undefined>;
   /** Marks an answer as `recorded`. */
   readonly finishAnswer: (answer: SubmissionAnswer) => Promise<void>;
+  /** Lists the parts of the latest packing, in their order. */
   readonly listBundleParts: (id: Id) => Promise<BundlePart[]>;
   readonly saveBundlePart: (id: Id, part: BundlePart) => Promise<void>;
   /** Lists every upload, including refused and removed ones, oldest first. */

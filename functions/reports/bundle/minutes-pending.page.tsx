@@ -12,7 +12,7 @@ type Props = {
   readonly backUrl: string;
 };
 
-/** A packed part cannot change, so a bundle waits for every page of a vote's signed minutes. */
+/** A bundle waits for every page of a vote's signed minutes, or it would seem whole without one. */
 export function MinutesPendingPage({ sessionId, bloc, pending, backUrl }: Props) {
   const messages = filesMessages[usePageContext().language];
   return (

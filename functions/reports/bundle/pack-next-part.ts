@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadUnrecordedUploads } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { loadUnsignedBallots } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { loadOwnSubmission, type SenderRequest } from "#functions/nominations/province-submission/sender.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
@@ -8,7 +9,7 @@ import { type Reply, seeOther, htmlReply } from "#functions/platform/reply.ts";
 import { maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { BundlePosition } from "#schemas/submissions/bundle-part.ts";
+import type { BundlePart, BundlePosition } from "#schemas/submissions/bundle-part.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { type BundleFolder, listBundleFolders } from "./bundle-contents.ts";
 import { MinutesPendingPage } from "./minutes-pending.page.tsx";
@@ -36,8 +37,8 @@ const maxPartBytes = maxDossierFileBytes;
 const maxPartFiles = 150;
 
 /**
- * Packs the next part of a sent proposal's bundle as a ZIP file in S3. The form names the `part`, so a repeated request
- * packs nothing.
+ * Packs the next part of a sent proposal's bundle as a ZIP file in S3, or its first part again, which replaces them all.
+ * The form numbers the `part` or the `repacking`, so a repeated request packs nothing.
  */
 export async function packBundle(
   deps: BundleDeps,
@@ -51,17 +52,28 @@ export async function packBundle(
   const { pageContext, form } = request;
   const backUrl = pagePathname(pageContext).replace(routes.submissionBundle(id), `${routes.submission(id)}#bundle`);
 
-  const parts = await deps.submissions.listBundleParts(id);
-  const number = parts.length + 1;
-  const start = number === 1 ? { folder: 0, file: 0 } : parts.at(-1)?.next;
-  const isNextPartAsked = form.get("part") === String(number);
-  if (!start || !isNextPartAsked) return seeOther(backUrl);
+  const asked = findAskedPart(await deps.submissions.listBundleParts(id), form);
+  if (!asked) return seeOther(backUrl);
 
   const pendingMinutes = await findPendingMinutes(deps, submission);
   if (pendingMinutes) return htmlReply(pageContext, MinutesPendingPage, { ...pendingMinutes, backUrl }, 409);
 
-  await storePart(deps, submission, number, start);
+  await storePart(deps, submission, asked);
   return seeOther(backUrl);
+}
+
+type AskedPart = { readonly number: number; readonly repacking: number; readonly start: BundlePosition };
+
+/** Returns the part that a form asks for, if it is the bundle's next one, or the first of its next packing. */
+function findAskedPart(parts: readonly BundlePart[], form: URLSearchParams): AskedPart | undefined {
+  const last = parts.at(-1);
+  const repacking = last?.repacking ?? 0;
+  const first = { number: 1, repacking, start: { folder: 0, file: 0 } };
+  if (!last) return form.get("part") === "1" ? first : undefined;
+  if (form.get("repacking") === String(repacking + 1)) return { ...first, repacking: repacking + 1 };
+
+  const number = last.number + 1;
+  return last.next && form.get("part") === String(number) ? { number, repacking, start: last.next } : undefined;
 }
 
 /** Returns the first vote with uploaded minutes that are not recorded yet, and so would be missing from the bundle. */
@@ -78,17 +90,25 @@ async function findPendingMinutes(deps: BundleDeps, { ballots = [] }: ProvinceSu
 async function storePart(
   deps: BundleDeps,
   submission: ProvinceSubmission,
-  number: number,
-  start: BundlePosition,
+  { number, repacking, start }: AskedPart,
 ): Promise<void> {
   const { id } = submission;
+  const unsignedSessionIds = (await loadUnsignedBallots(deps, submission)).map(({ sessionId }) => sessionId);
   const { files, next } = await readPart(await listBundleFolders(deps, submission), start);
   const bytes = await deps.packFiles(files);
 
   const fileId = `f-${deps.hasher(`${id} bundle ${number}`).slice(0, 16)}`;
   const stored = await deps.files.save(id, fileId, bytes, "application/zip");
   const sha256 = await deps.files.computeHash(stored);
-  await deps.submissions.saveBundlePart(id, { ...stored, number, sha256, size: bytes.length, ...(next && { next }) });
+  await deps.submissions.saveBundlePart(id, {
+    ...stored,
+    number,
+    sha256,
+    size: bytes.length,
+    ...(next && { next }),
+    ...(repacking > 0 && { repacking }),
+    unsignedSessionIds,
+  });
 }
 
 async function readPart(folders: readonly BundleFolder[], start: BundlePosition) {

@@ -94,9 +94,16 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
         { put: unfinishedKey(answer.submissionId, answer.id) },
       ]),
 
-    listBundleParts: async (id) =>
-      (await table.queryAll(BundlePart, rowsOf(id, "BUNDLE#"))).sort((a, b) => a.number - b.number),
-    saveBundlePart: (id, part) => table.write([{ put: { ...rowKey(id, `BUNDLE#${part.number}`), ...part } }]),
+    listBundleParts: async (id) => {
+      const parts = await table.queryAll(BundlePart, rowsOf(id, "BUNDLE#"));
+      const latest = Math.max(...parts.map(({ repacking = 0 }) => repacking));
+      return parts.filter(({ repacking = 0 }) => repacking === latest).sort((a, b) => a.number - b.number);
+    },
+    saveBundlePart: (id, part) => {
+      // Each packing has its own rows, so that a late part of an earlier one replaces nothing.
+      const name = part.repacking === undefined ? part.number : `${part.number}#${part.repacking}`;
+      return table.write([{ put: { ...rowKey(id, `BUNDLE#${name}`), ...part } }]);
+    },
 
     save: async (submission, files = [], answer) => {
       await table.write([

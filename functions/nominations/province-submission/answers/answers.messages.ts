@@ -9,8 +9,9 @@ export const answerMessages = defineMessages({
     bundleLead:
       "Tệp ZIP gồm tờ trình, biên bản và hồ sơ của từng tập thể, cá nhân. Bộ hồ sơ lớn được chia thành nhiều phần.",
     unsignedTitle: "Chưa có biên bản đã ký của khối",
-    unsigned:
-      "Khối trưởng hoặc ông/bà cần gửi bản đã ký trước khi đóng gói. Nếu không, bộ hồ sơ chỉ có biên bản chưa ký, và không đóng gói lại được.",
+    unsigned: "Khi khối trưởng hoặc ông/bà chưa gửi bản đã ký, bộ hồ sơ chỉ có biên bản chưa ký.",
+    signedSince: (blocs: string) => `Biên bản đã ký đến sau khi đóng gói: ${blocs}. Xin đóng gói lại`,
+    packAgain: "Đóng gói lại từ đầu",
     pack: "Đóng gói bộ hồ sơ",
     packNext: (part: number) => `Đóng gói phần ${part}`,
     part: (part: number) => `Bộ hồ sơ, phần ${part} (ZIP)`,
@@ -90,8 +91,9 @@ export const answerMessages = defineMessages({
     bundle: "Bundle",
     bundleLead: "A ZIP file with the submission, the minutes and every dossier. A large bundle comes in parts.",
     unsignedTitle: "A bloc’s signed minutes are missing",
-    unsigned:
-      "The bloc’s leader or you should upload them before the bundle is packed. Otherwise it has only the unsigned minutes, and cannot be packed again.",
+    unsigned: "Until the bloc’s leader or you upload them, the bundle has only the unsigned minutes.",
+    signedSince: (blocs) => `Signed minutes came after the bundle was packed: ${blocs}. Pack it again`,
+    packAgain: "Pack it again from the start",
     pack: "Pack the bundle",
     packNext: (part) => `Pack part ${part}`,
     part: (part) => `Bundle, part ${part} (ZIP)`,

@@ -152,7 +152,7 @@ async function showSettled(
 
   const grants = answers.flatMap((answer) => listGrantedEntries(submission, answer));
   const voided = (await deps.earlierAwards.findMany(grants)).filter((one) => isVoided(one) && !one.replacedBy);
-  const unsignedBallots = parts.length === 0 ? await loadUnsignedBallots(deps, submission) : [];
+  const unsignedBallots = await loadUnsignedBallots(deps, submission);
   const remaining = await countRemaining(deps, submission, seat);
 
   return htmlReply(

@@ -1,4 +1,3 @@
-import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { CheckboxField, CsrfField } from "#functions/platform/components/forms/field.tsx";
 import type { PresignedUploadForm } from "#functions/platform/components/forms/upload-form.tsx";
@@ -11,7 +10,6 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
-import type { BundlePart } from "#schemas/submissions/bundle-part.ts";
 import { awaitsAnswer } from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
@@ -30,9 +28,9 @@ import {
   titleOf,
   Uploads,
 } from "../submission.page.tsx";
-import { UnsignedMinutes, type UnsignedMinutesProps } from "../unsigned-minutes.page.tsx";
 import { type answerForm, entryKey, otherAwardField, tickAllField } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
+import { Bundle, type BundleProps } from "./bundle.page.tsx";
 import { RecordedAnswers } from "./recorded-answers.page.tsx";
 import { RemainingNotice, type RemainingProps } from "./remaining.page.tsx";
 
@@ -43,11 +41,10 @@ export type AnswerFormProps = {
 };
 
 type Props = SummaryProps &
+  BundleProps &
   RemainingProps & {
     readonly uploadStatus: UploadStatus;
-    readonly unsignedBallots: UnsignedMinutesProps["unsignedBallots"];
     readonly answers: readonly SubmissionAnswer[];
-    readonly parts: readonly BundlePart[];
     /** The awards of its answers that were refused or withdrawn since. */
     readonly voided: readonly EarlierAward[];
     readonly answering: AnswerFormProps | undefined;
@@ -145,40 +142,6 @@ function StateNotice({ submission, answers, remaining, hasNoAwardLeft }: Props &
       {kind === "decision" && !hasNoAwardLeft && <p>{answerMessages[language].secondPerson}</p>}
       {issue.through === "mailed-link" && <p>{submissionFactMessages[language].throughLink}</p>}
     </Notice>
-  );
-}
-
-function Bundle({ submission: { id }, parts, unsignedBallots }: Props) {
-  const pageContext = usePageContext();
-  const messages = answerMessages[pageContext.language];
-  const path = pagePathname(pageContext);
-  const last = parts.at(-1);
-  const isWhole = parts.length === 1 && !last?.next;
-  return (
-    <section aria-labelledby="bundle">
-      <h2 id="bundle">{messages.bundle}</h2>
-      <p>{messages.bundleLead}</p>
-      <UnsignedMinutes unsignedBallots={unsignedBallots} />
-      {last && (
-        <FileList>
-          {parts.map(({ number, size }) => (
-            <FileRow
-              name={isWhole ? messages.whole : messages.part(number)}
-              href={`${path}?file=bundle-${number}`}
-              bytes={size}
-            />
-          ))}
-        </FileList>
-      )}
-      {(!last || last.next) && (
-        <form method="post" action={path.replace(routes.submission(id), routes.submissionBundle(id))}>
-          <CsrfField />
-          <input type="hidden" name="part" value={parts.length + 1} />
-          {last && <p>{messages.incomplete}</p>}
-          <Button kind="secondary">{last ? messages.packNext(parts.length + 1) : messages.pack}</Button>
-        </form>
-      )}
-    </section>
   );
 }
 

@@ -173,9 +173,9 @@ it("stops at its time budget, and the next press finishes the paper and then its
   expect(await countWith("grantorAnswer")).toEqual([14, false]);
 });
 
-const pack = (id: string, part: number) =>
+const pack = (id: string, value: number, name = "part") =>
   packBundle(deps, {
-    ...aPageRequest({ params: { id }, form: new URLSearchParams({ part: String(part) }) }),
+    ...aPageRequest({ params: { id }, form: new URLSearchParams({ [name]: String(value) }) }),
     seats: signedInAs("lan").seats,
   });
 
@@ -229,6 +229,40 @@ it("splits a bundle by size, with every file in exactly one part", async () => {
     ["to-trinh-1.png", ...["01", "02"].map((order) => `${folder}/${order}-tai-lieu-minh-chung.png`)],
     [`${folder}/03-tai-lieu-minh-chung.png`],
   ]);
+});
+
+it("packs a bundle again once for each request, and lists none of its former parts", async () => {
+  const { id } = await sendProposal(
+    83,
+    [1, 2, 3].map((fill) => Buffer.alloc(8 * 1024 * 1024, fill)),
+  );
+  const listParts = async () =>
+    (await deps.submissions.listBundleParts(id)).map(({ number, repacking }) => [number, repacking]);
+  for (const part of [1, 2]) await pack(id, part);
+  await pack(id, 1, "repacking");
+  expect(await listParts()).toEqual([[1, 1]]);
+
+  await pack(id, 2);
+  await withoutWrites(deps, () => pack(id, 1, "repacking"));
+  expect(await listParts()).toEqual([
+    [1, 1],
+    [2, 1],
+  ]);
+});
+
+it("asks to pack a bundle again whose signed minutes came after it", async () => {
+  const { id } = await sendProposal(84);
+  const sessionId = anId("s", 84);
+  await deps.submissions.save({ ...(await deps.submissions.find(id))!, ballots: [{ sessionId, bloc: "Khối 1" }] });
+  const asksAgain = async () =>
+    parsePage(await deps.request("lan", id)).text.includes(answerMessages.vi.signedSince("Khối 1"));
+  await pack(id, 1);
+  expect(await asksAgain()).toBe(false);
+
+  await deps.sessions.saveSignedMinutes({ sessionId, pages: 1, version: 0 }, []);
+  expect(await asksAgain()).toBe(true);
+  await pack(id, 1, "repacking");
+  expect(await asksAgain()).toBe(false);
 });
 
 it("packs the points that were given on a scale, which an uploaded report lacks", async () => {
