@@ -15,6 +15,8 @@ export const correctionMessages = defineMessages({
       label: "Chức vụ trên giấy khen",
       hint: "Chỉ ghi nếu giấy khen in sai; không cần ghi tên đơn vị. Để trống thì in như lúc soạn quyết định.",
     },
+    outsiderPositionHint:
+      "Chỉ ghi nếu giấy khen in sai, và ghi cả nơi công tác. Để trống thì in như lúc soạn quyết định.",
     merit: {
       label: "Thành tích trên giấy khen",
       hint: "Chỉ ghi nếu giấy khen in sai, và ghi cả câu. Để trống thì in như lúc soạn quyết định.",
@@ -55,6 +57,8 @@ export const correctionMessages = defineMessages({
       label: "Position on the certificate",
       hint: "Enter it only if the certificate has the wrong one, without the unit. Left empty, it prints as first generated.",
     },
+    outsiderPositionHint:
+      "Enter it with the employer, only if the certificate is wrong. Left empty, it prints as first generated.",
     merit: {
       label: "Merit on the certificate",
       hint: "Enter the whole sentence, only if the certificate has the wrong one. Left empty, it prints as first generated.",

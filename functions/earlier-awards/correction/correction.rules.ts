@@ -1,5 +1,5 @@
 import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
-import { maxNameChars } from "#functions/nominations/commendation/commendation.messages.ts";
+import { maxLongNameChars, maxNameChars } from "#functions/nominations/commendation/commendation.messages.ts";
 import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { parsePaperNumber } from "#functions/nominations/province-submission/paper-number.rules.ts";
@@ -112,10 +112,14 @@ export function correctionForm(
 }
 
 function certificateFields(language: Language, corrected: CorrectedLine) {
-  const { line } = corrected;
+  const { submission, line } = corrected;
   const messages = correctionMessages[language];
   const asksPerson = asksCertificate(corrected) && line.nomineeKind === "individual";
-  const position = field.name({ ...messages.position, maxChars: maxNameChars });
+  const position = field.name(
+    submission.entries[line.entry]?.isOutsider
+      ? { ...messages.position, hint: messages.outsiderPositionHint, maxChars: maxLongNameChars }
+      : { ...messages.position, maxChars: maxNameChars },
+  );
   const merit = field.refine(field.line({ ...messages.merit, maxChars: maxMeritChars }), (text) => ({
     value: normaliseMerit(text) || undefined,
   }));

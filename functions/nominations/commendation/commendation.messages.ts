@@ -5,6 +5,8 @@ import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
 
 export const maxNameChars = 120;
+/** What a nominee can store of a collective's name, and of an outsider's post with her employer. */
+export const maxLongNameChars = 200;
 
 /** What a line has instead of a unit, if its nominee belongs to none in the registry. */
 export const outsiderMarks = { individual: "Cá nhân ngoài danh bạ", collective: "Tập thể ngoài danh bạ" };

@@ -7,7 +7,7 @@ import { namesCollective, readTitledName, splitPersonCell } from "../awardee-row
 import { type Awardee, type AwardeeProblem, readAwardee } from "../awardee-rows/read-awardee.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import { beginsWithPost } from "../awardee-rows/workplaces.rules.ts";
-import { type commendationMessages, maxNameChars } from "./commendation.messages.ts";
+import { type commendationMessages, maxLongNameChars, maxNameChars } from "./commendation.messages.ts";
 import { readOutsiderKind } from "./list-outsiders.rules.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";
 
@@ -15,9 +15,6 @@ type Problem = keyof (typeof commendationMessages)["vi"]["problems"];
 export type ColumnProblem = readonly [column: ListColumn, problem: Problem];
 
 export type ListUnits = { readonly alliance: Pick<Organisation, "id">; readonly findUnits: UnitFinder };
-
-/** What a nominee can store of a collective's name, and of an outsider's post with her employer. */
-const maxTextChars = 200;
 
 /** Reads a row's nominee. A person's name is judged later, because a stored one passes whatever its shape. */
 export function readNominee(row: ListRow, units: ListUnits): Nominee | ColumnProblem {
@@ -60,7 +57,7 @@ function choosePost(texts: readonly string[]): string | undefined {
 
 function toCollective(row: ListRow, { who, name, unit, posts }: Awardee): Nominee | ColumnProblem {
   if (who === "collective" && unit.kind === "provincial-alliance") return ["name", "own-alliance"];
-  if (name.length > maxTextChars) return ["name", "name-length"];
+  if (name.length > maxLongNameChars) return ["name", "name-length"];
   // Beside a unit, any other text is its address. Beside a team, it may be meant as the merit.
   const hasPost = who === "team" ? posts.length > 0 : posts.some(beginsWithPost);
   if (hasPost) return [row.position === "" ? "unit" : "position", "collective-post"];
@@ -74,7 +71,7 @@ function readOutsidePerson(row: ListRow, { alliance }: ListUnits): Nominee | Col
   if (namesCollective(name)) return ["name", "not-a-name"];
 
   const position = [rest, row.position].filter((text) => text !== "").join(", ");
-  if (position === "" || position.length > maxTextChars) return ["position", "no-position"];
+  if (position === "" || position.length > maxLongNameChars) return ["position", "no-position"];
   return { kind: "individual", ...readTitledName(name), position, namesake: position, organisationId: alliance.id };
 }
 
@@ -82,7 +79,7 @@ function readOutsideCollective(
   { name, position }: ListRow,
   { alliance, findUnits }: ListUnits,
 ): Nominee | ColumnProblem {
-  if (name === "" || name.length > maxTextChars) return ["name", name === "" ? "no-name" : "name-length"];
+  if (name === "" || name.length > maxLongNameChars) return ["name", name === "" ? "no-name" : "name-length"];
   if (findUnits(name).length > 0) return ["name", "not-an-outsider"];
   if (position !== "" && !isAddress(position)) return ["position", "collective-post"];
   return { kind: "collective", name, organisationId: alliance.id };

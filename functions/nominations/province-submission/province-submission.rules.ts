@@ -3,6 +3,7 @@ import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatDocumentNumber } from "#schemas/rules/paper-wording.rules.ts";
+import { isUnitMember } from "#schemas/rules/registry/namesakes.rules.ts";
 import { type CodedPaper, getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { getStandingNumber, ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import {
@@ -142,4 +143,4 @@ export function listSubmissionCitations(
 }
 
 export const listEmployerIds = ({ entries }: ProvinceSubmission): string[] =>
-  entries.flatMap(({ nominee }) => (nominee?.kind === "individual" ? nominee.organisationId : []));
+  entries.flatMap(({ name, nominee }) => (nominee && isUnitMember(name, nominee) ? nominee.organisationId : []));

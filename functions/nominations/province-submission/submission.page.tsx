@@ -185,9 +185,9 @@ export function Summary(props: SummaryProps) {
           {prepare.list}: {dossiers(entries.length)}
         </summary>
         <ol>
-          {entries.map(({ name, award, nominee }) => (
+          {entries.map(({ name, award, nominee, isOutsider }) => (
             <li>
-              {labelLine(name, nominee, props.units)}
+              {labelLine(name, nominee, isOutsider ? [] : props.units)}
               {award && kind === "proposal" && `: ${shortAwardName(award)[usePageContext().language]}`}
             </li>
           ))}

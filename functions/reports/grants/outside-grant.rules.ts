@@ -15,6 +15,8 @@ export type OutsideGrant = {
   readonly name: string;
   readonly nomineeKind: NomineeKind;
   readonly organisationId: string;
+  /** Set for an outsider, in place of her unit: her post and employer, or nothing for a collective. */
+  readonly outsiderPost?: string;
   readonly seasonId: string;
   readonly number: string;
   readonly date: LocalDate;
@@ -23,11 +25,13 @@ export type OutsideGrant = {
 
 export const listRecordedGrants = ({ submission, answers }: AnsweredSubmission): OutsideGrant[] =>
   answers.flatMap((answer) =>
-    answer.outcomes.flatMap(({ entry, name, nomineeKind, granted }) => {
-      const organisationId = submission.entries[entry]?.nominee?.organisationId;
-      if (!granted || organisationId === undefined) return [];
+    answer.outcomes.flatMap(({ entry, name, nomineeKind, position, granted }) => {
+      const { nominee, isOutsider } = submission.entries[entry] ?? {};
+      if (!granted || !nominee) return [];
       const { seasonId } = submission;
-      return { ...granted, name, nomineeKind, organisationId, seasonId, ...citeLine(submission, answer) };
+      const { organisationId, namesake = "" } = nominee;
+      const outsider = isOutsider && { outsiderPost: position ?? namesake };
+      return { ...granted, name, nomineeKind, organisationId, ...outsider, seasonId, ...citeLine(submission, answer) };
     }),
   );
 

@@ -27,8 +27,8 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
     {
       caption: "Tập thể, cá nhân được khen thưởng",
       columns: ["Tên tập thể, cá nhân", "Đơn vị", "Danh hiệu, hình thức", "Quyết định"],
-      rows: grants.toSorted(compareGrants).map(({ name, organisationId, award, number, date }) => {
-        const unit = names.get(organisationId) ?? "";
+      rows: grants.toSorted(compareGrants).map(({ name, organisationId, outsiderPost, award, number, date }) => {
+        const unit = outsiderPost ?? names.get(organisationId) ?? "";
         return [
           name,
           unit === name ? "" : unit,

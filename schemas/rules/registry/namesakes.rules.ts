@@ -1,6 +1,7 @@
 import type { Nominee } from "../../nominations/nomination.ts";
 import { isSameName, normalisePersonName, normaliseUnitForMatch } from "../../values/normalise-text.ts";
 import type { Candidate } from "../../votes/session.ts";
+import { hasTeamWord } from "../team-name.rules.ts";
 
 type Identity = Pick<Nominee, "name" | "namesake">;
 type Positioned = Identity & Pick<Nominee, "position">;
@@ -40,13 +41,18 @@ export function labelNominee({ name, position }: Pick<Nominee, "name" | "positio
   return position === undefined || position === "" || name.includes(`(${position}`) ? name : `${name} (${position})`;
 }
 
-/** Names a line of a paper. A person has her unit too, because a paper lists people of many. */
+/** Whether a paper's line names a person or a team, and not a whole unit. */
+export const isUnitMember = (name: string, { kind }: Pick<Nominee, "kind">): boolean =>
+  kind === "individual" || hasTeamWord(name, [name]);
+
+/** Names a line of a paper. A person or a team has its unit too, because a paper lists those of many. */
 export function labelLine(
   name: string,
   nominee: Pick<Nominee, "kind" | "namesake" | "organisationId"> | undefined,
   units: readonly { readonly id: string; readonly name: string }[],
 ): string {
-  const unit = nominee?.kind === "individual" ? units.find(({ id }) => id === nominee.organisationId) : undefined;
+  const unit =
+    nominee && isUnitMember(name, nominee) ? units.find(({ id }) => id === nominee.organisationId) : undefined;
   return labelNominee({ name, position: [nominee?.namesake, unit?.name].filter(Boolean).join(", ") });
 }
 

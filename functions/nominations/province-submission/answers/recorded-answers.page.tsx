@@ -37,7 +37,10 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
   const messages = answerMessages[language];
   const isProposal = submission.kind === "proposal";
 
-  const label = ({ entry, name }: AnsweredLine) => labelLine(name, submission.entries[entry]?.nominee, units);
+  const label = ({ entry, name }: AnsweredLine) => {
+    const { nominee, isOutsider } = submission.entries[entry] ?? {};
+    return labelLine(name, nominee, isOutsider ? [] : units);
+  };
   const describe = (line: AnsweredLine) => {
     const state = lineAwardState(line, voidedIds);
     if (state === "voided") return `${label(line)}: ${messages.voided}`;

@@ -6,6 +6,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import { upperFirst } from "#schemas/values/letter-case.ts";
 import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import { numberCertificates, renameHolder, wordCorrectedPost } from "./commendation-document.rules.ts";
 import { loadDrawnContent } from "./load-drawn-content.ts";
@@ -92,6 +93,7 @@ export async function printCertificates(
     });
     const reworded = { ...renamed, ...(merit !== undefined && { merit: wordMerit(merit) }) };
     if (position === undefined) return reworded;
+    if (entry.isOutsider) return { ...reworded, about: upperFirst(position) };
 
     const [unit, alliance] = [entry.nominee?.organisationId, submission.allianceId].map((wanted) =>
       organisations.find((one) => one.id === wanted),

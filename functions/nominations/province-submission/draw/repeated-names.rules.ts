@@ -1,14 +1,21 @@
+import { isUnitMember } from "#schemas/rules/registry/namesakes.rules.ts";
 import {
   isBlankPaper,
   type ProvinceSubmission,
   type SubmissionEntry,
 } from "#schemas/submissions/province-submission.ts";
-import { normalisePersonName } from "#schemas/values/normalise-text.ts";
+import { normalisePersonName, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 
-/** An unsigned list, or one of an earlier release, may give the same person another mark. */
-const toKey = ({ name, nominee }: SubmissionEntry): string =>
-  `${nominee?.organisationId} ${nominee?.kind === "individual" ? normalisePersonName(name) : ""}`;
+/**
+ * An unsigned list, or one of an earlier release, may give the same person another mark, and a unit may have been
+ * renamed. An outsider's mark is all that tells her from the alliance's officers.
+ */
+function toKey({ name, nominee, isOutsider }: SubmissionEntry): string {
+  const isUnit = nominee !== undefined && !isOutsider && !isUnitMember(name, nominee);
+  const mark = isOutsider ? normaliseUnitForMatch(nominee?.namesake ?? "") : "";
+  return JSON.stringify([nominee?.organisationId, isUnit ? "" : normalisePersonName(name), mark]);
+}
 
 /** Marks the entries that one of the other decisions lists too. A second merit may be meant. */
 export function markRepeatedNames(
