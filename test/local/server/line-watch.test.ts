@@ -28,11 +28,16 @@ async function startWatch(smtpUrl: string, hasOpenVote = true) {
 
   /** For each check, whether it reported the line as down. */
   const reports: boolean[] = [];
+  const greetings: Promise<boolean>[] = [];
+  const greet = () => {
+    greetings.push(isMailServerAnswering(toSettings(smtpUrl)));
+    return greetings.at(-1)!;
+  };
   const watch = await startOperationWatch({
     folder,
     clock,
     downtime,
-    line: createLineWatch(() => isMailServerAnswering(toSettings(smtpUrl)), clock.now),
+    line: createLineWatch(greet, clock.now),
     isClockTrusted: () => true,
     hasOwnDatabase: true,
     refusesForms: () => false,
@@ -43,7 +48,7 @@ async function startWatch(smtpUrl: string, hasOpenVote = true) {
     },
   });
   onTestFinished(watch.stop);
-  return { ...watch, reports, check: () => watch.invoke("WatchOperation", "{}") };
+  return { ...watch, reports, greetings, check: () => watch.invoke("WatchOperation", "{}") };
 }
 
 it("reports a silent mail server before a count, until it answers, and never signs in", async () => {
@@ -76,6 +81,21 @@ it("ends the outage for a visitor from outside, and starts none until the mail s
   await inbox.stop();
   await watch.check();
   expect(watch.reports.slice(3)).toEqual([false, true]);
+});
+
+it("reports a line that fails again after it had returned for one visitor", async () => {
+  await using inbox = await startSmtpInbox();
+  const watch = await startWatch(inbox.url());
+  await inbox.stop();
+  await watch.check();
+
+  await inbox.restart();
+  await watch.noteVisitor();
+  await Promise.all(watch.greetings);
+  await inbox.stop();
+  await watch.invoke("TallySession", "{}");
+
+  expect(watch.reports).toEqual([true, false, true]);
 });
 
 it("stores a server's outage, and ends it before it answers a visitor from outside", async () => {
@@ -116,7 +136,25 @@ it("takes a mail server's refusal for an answer", async () => {
   expect(await isMailServerAnswering(toSettings(inbox.url()))).toBe(true);
 });
 
+const officeInterfaces = {
+  lo: [{ address: "::1", family: "IPv6", cidr: "::1/128", internal: true }],
+  eth0: [
+    { address: "198.51.100.10", family: "IPv4", cidr: "198.51.100.10/29" },
+    { address: "2001:db8:1:2::10", family: "IPv6", cidr: "2001:db8:1:2::10/64" },
+    { address: "2001:db8:1:4::10", family: "IPv6", cidr: "2001:db8:1:4::10/128" },
+    { address: "2001:db8:1:6::10", family: "IPv6", cidr: null },
+  ],
+};
+
 it.each([
+  ["2001:db8:1:2:a1b2:c3ff:fed4:5", false],
+  ["2001:db8:1:4::77", false],
+  ["2001:db8:1:3::10", true],
+  ["198.51.100.12", false],
+  ["198.51.100.16", true],
+  ["100.64.0.1", false],
+  ["100.127.255.254", false],
+  ["100.128.0.1", true],
   [undefined, false],
   ["203.0.113.7", true],
   ["2001:db8::7", true],
@@ -126,5 +164,5 @@ it.each([
   ["unknown", false],
 ])("takes a request that the proxy forwards for %s as from outside: %s", (forwarded, isOutside) => {
   const request = { headers: { "x-forwarded-for": forwarded }, socket: { remoteAddress: "127.0.0.1" } };
-  expect(isFromOutside(request as unknown as IncomingMessage)).toBe(isOutside);
+  expect(isFromOutside(request as unknown as IncomingMessage, () => officeInterfaces as never)).toBe(isOutside);
 });

@@ -153,7 +153,11 @@ export async function startOperationWatch(options: WatchOptions): Promise<Operat
       return invoke(name, payload);
     },
     noteVisitor: () => {
-      if (line?.noteVisitor() === true) lineRecovery = report().then(() => undefined, onFatalError);
+      if (line?.noteVisitor() === true) {
+        lineRecovery = report().then(() => undefined, onFatalError);
+        // Until the mail server has answered, a second failure of the line would be taken for that server's own.
+        line.probe().catch(onFatalError);
+      }
       return lineRecovery;
     },
     isHeld: () => latest?.sending === "held",

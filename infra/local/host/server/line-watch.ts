@@ -1,5 +1,6 @@
 import type { IncomingMessage, RequestListener } from "node:http";
 import { BlockList, isIP } from "node:net";
+import { networkInterfaces } from "node:os";
 
 /** Tells whether the server's internet line is down, from the only outside host that it knows: its mail server. */
 export type LineWatch = {
@@ -38,11 +39,12 @@ export function createLineWatch(isMailServerAnswering: () => Promise<boolean>, n
   };
 }
 
-/** Loopback, private and link-local addresses: the office reaches its server without the line. */
+/** Loopback, private, shared and link-local addresses: the office reaches its server without the line. */
 const localNetworks = new BlockList();
 for (const [network, prefix] of [
   ["127.0.0.0", 8],
   ["10.0.0.0", 8],
+  ["100.64.0.0", 10],
   ["172.16.0.0", 12],
   ["192.168.0.0", 16],
   ["169.254.0.0", 16],
@@ -53,12 +55,33 @@ for (const [network, prefix] of [
   localNetworks.addSubnet(network, prefix, isIP(network) === 4 ? "ipv4" : "ipv6");
 }
 
+/** DHCPv6 gives an interface the prefix 128, although its neighbours share the first 64 bits. */
+const maxIpv6Prefix = 64;
+
+/** The networks of the server's own interfaces. They are read each time, because a provider may change the prefix. */
+function readOwnNetworks(readInterfaces: typeof networkInterfaces): BlockList {
+  const networks = new BlockList();
+  for (const { address, family, cidr, internal } of Object.values(readInterfaces()).flatMap((all) => all ?? [])) {
+    // Widened to 64 bits, the loopback address would cover every IPv4 address in its IPv6 form.
+    if (internal || cidr === null) continue;
+    const prefix = Number(cidr.split("/")[1]);
+    if (family === "IPv4") networks.addSubnet(address, prefix, "ipv4");
+    else networks.addSubnet(address, Math.min(prefix, maxIpv6Prefix), "ipv6");
+  }
+  return networks;
+}
+
 /** The proxy in front of the server appends the address that connected to it. */
-export function isFromOutside({ headers, socket }: Pick<IncomingMessage, "headers" | "socket">): boolean {
+export function isFromOutside(
+  { headers, socket }: Pick<IncomingMessage, "headers" | "socket">,
+  readInterfaces: typeof networkInterfaces = networkInterfaces,
+): boolean {
   const forwarded = headers["x-forwarded-for"]?.toString().split(",").at(-1);
   const address = (forwarded ?? socket.remoteAddress ?? "").trim();
-  const family = isIP(address);
-  return family !== 0 && !localNetworks.check(address, family === 4 ? "ipv4" : "ipv6");
+  if (isIP(address) === 0) return false;
+
+  const family = isIP(address) === 4 ? "ipv4" : "ipv6";
+  return !localNetworks.check(address, family) && !readOwnNetworks(readInterfaces).check(address, family);
 }
 
 /** Serves a visitor after `noteVisitor`, so that the first voter after an outage finds her vote extended. */
