@@ -40,7 +40,12 @@ async function runStep<In extends z.ZodType, Out extends z.ZodType>(
   spec: StepSpec<In, Out>,
   event: unknown,
 ): Promise<z.output<Out> | undefined> {
-  if (!spec.runsDuringUpgrade && (await isUpgradeRunning())) return putOff(event);
+  if (!spec.runsDuringUpgrade && (await isUpgradeRunning())) {
+    // A schedule comes again by itself. Any other caller must learn that nothing was done, so that it retries.
+    if (!ScheduledEvent.safeParse(event).success) throw new UpgradeRunning();
+    log("info", "Scheduled run left out during an upgrade", {});
+    return undefined;
+  }
 
   const parsed = spec.input.safeParse(event);
   if (!parsed.success) throw new InvalidInput(`${spec.name}: ${z.prettifyError(parsed.error)}`);
@@ -51,12 +56,6 @@ async function runStep<In extends z.ZodType, Out extends z.ZodType>(
 }
 
 const ScheduledEvent = z.object({ "detail-type": z.literal("Scheduled Event") });
-
-/** A schedule comes again by itself. Any other caller must learn that nothing was done, so that it retries. */
-function putOff(event: unknown): undefined {
-  if (!ScheduledEvent.safeParse(event).success) throw new UpgradeRunning();
-  log("info", "Scheduled run left out during an upgrade", {});
-}
 
 /** The ids that may be logged. `toMailId` is left out: it ends in the recipient's id, which may be a name. */
 const recordIdFields = ["nominationId", "decisionId", "sessionId"];
