@@ -54,6 +54,7 @@ const vi = (daysOf: DaysOf): Guides => ({
         `Nếu mất mạng giữa chừng, hãy bấm “Gửi lại”. Nếu đã đóng trang, hãy mở lại hồ sơ: hồ sơ ghi rõ còn thiếu mấy tệp, và bản cũ được giữ đến khi bản mới đủ trang. Mỗi tệp tối đa ${maxMegabytes} MB.`,
       ],
       ["Chưa có mã đăng nhập?", "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh."],
+      ["Mất máy đang giữ đăng nhập?", "Ông/bà đăng nhập ở máy khác rồi đăng xuất. Máy đã mất sẽ thôi giữ đăng nhập."],
     ],
   },
   reviewer: {
@@ -169,6 +170,7 @@ const en = (daysOf: DaysOf): Guides => ({
         "Where is my sign-in code?",
         "Look in your spam folder. If your address has changed, tell the provincial alliance.",
       ],
+      ["I lost a device that stays signed in", "Sign in elsewhere, and then sign out. That signs the lost device out."],
     ],
   },
   reviewer: {

@@ -118,12 +118,14 @@ function DossierContent(view: Props) {
   const showsConfirmation = !ownerEnded && (mayCorrect || comparers !== undefined);
   // The desk and the administrators come here to trace a dossier. They appraise it on another page.
   const foldsPapers = is.desk && !is.owner && !showsConfirmation;
+  // A unit knows its own awards.
+  const concerns = view.concerns.filter(({ kind }) => !is.owner || kind !== "earlier-awards");
 
   return (
     <div>
       {showsConfirmation && <FactConfirmationSection {...view} />}
       <TakeOverCard {...view} />
-      <ConcernNotice concerns={view.concerns} />
+      <ConcernNotice concerns={concerns} />
       <MeritSummary {...view} />
       {!view.trace?.session && <CorrectScoreLink nomination={nomination} />}
       {!foldsPapers && <DocumentsCard {...view} />}

@@ -190,13 +190,15 @@ function TraceNotes({ nomination, is, trace }: NominationView & { readonly trace
   const messages = traceMessages[language];
   const { allRecused } = nominationMessages[language];
   const mayRemind = trace.actions.some(({ name }) => name === "remind");
+  // The unit can do nothing about the holder's daily email.
+  const mailAt = is.owner && !is.desk && !mayRemind ? undefined : trace.mailAt;
 
   return (
     <>
       {lacksReviewer(trace) && !is.desk && <p>{allRecused[isProvincial(nomination) ? "province" : "national"]}</p>}
-      {trace.mailAt !== undefined && (
+      {mailAt !== undefined && (
         <p>
-          {messages.mailAt(formatLongDate(toLocalDate(trace.mailAt), language))} {mayRemind && messages.remindNow}
+          {messages.mailAt(formatLongDate(toLocalDate(mailAt), language))} {mayRemind && messages.remindNow}
         </p>
       )}
       {trace.missedVote && <MissedVoteNotice {...trace.missedVote} />}

@@ -14,8 +14,7 @@ export const signInMessages = defineMessages({
     codeHint:
       "Ví dụ: 1234-5678. Mã dùng được một lần, trong mười phút, ở chính trình duyệt này. Có nhiều thư thì mã nào cũng được.",
     stay: (days: number) => `Giữ đăng nhập ở trình duyệt này trong ${days} ngày`,
-    stayHint:
-      "Chỉ có tác dụng với cán bộ lập hồ sơ không giữ vai trò nào khác. Xin đừng đánh dấu trên máy dùng chung. Đăng xuất ở bất kỳ đâu cũng chấm dứt việc giữ đăng nhập, nên nếu mất máy, hãy đăng nhập ở máy khác rồi đăng xuất.",
+    stayHint: "Dành cho người chỉ làm cán bộ lập hồ sơ, và không dùng trên máy chung.",
     signIn: "Đăng nhập",
     linkLead: "Đánh dấu ô dưới đây rồi bấm nút để đăng nhập. Đường dẫn này dùng được một lần.",
     consent: "Tôi muốn đăng nhập ở trình duyệt này",
@@ -58,8 +57,7 @@ export const signInMessages = defineMessages({
     codeHint:
       "For example 1234-5678. It works once, for ten minutes, in this browser. If you received several emails, any of their codes will do.",
     stay: (days: number) => `Keep this browser signed in for ${withCount(days, "day")}`,
-    stayHint:
-      "This works only for a nominating officer who has no other role. Do not tick it on a shared computer. Signing out anywhere ends it, so if you lose the device, sign in elsewhere and then sign out.",
+    stayHint: "For a nominating officer with no other role, and never on a shared computer.",
     signIn: "Sign in",
     linkLead: "Tick the box and press the button to sign in. This link works once.",
     consent: "I want to sign in with this browser",

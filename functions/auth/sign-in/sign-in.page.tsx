@@ -1,3 +1,4 @@
+import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { consentErrors, ConsentField } from "#functions/platform/components/forms/consent.tsx";
 import { CheckboxField, ErrorSummary } from "#functions/platform/components/forms/field.tsx";
@@ -139,13 +140,13 @@ const PreservedFields = ({ email, returnTo, kept }: CodeProps) => (
   </>
 );
 
+/** A refusal's text sends her to the button for a new code, so the fold then starts open. */
 function NoEmailHelp(props: CodeProps) {
   const { language, helpLine } = usePageContext();
-  const { email } = props;
+  const { email, refused } = props;
   const messages = signInMessages[language];
   return (
-    <section aria-labelledby="no-mail">
-      <h2 id="no-mail">{messages.missingTitle}</h2>
+    <Fold title={messages.missingTitle} open={refused !== undefined}>
       <p>
         {messages.missing} <HelpLine line={helpLine} />
       </p>
@@ -163,7 +164,7 @@ function NoEmailHelp(props: CodeProps) {
       <p class="action">
         <a href={routes.join()}>{homeMessages[language].join}</a>
       </p>
-    </section>
+    </Fold>
   );
 }
 
