@@ -25,6 +25,12 @@ export function splitShared<Item extends Nominee>(all: readonly Item[]): { share
   return { shared, nominees: all.map((one) => ({ ...one, concerns: one.concerns.filter(isOwn) })) };
 }
 
+/** Lists the kinds of mark that each of several nominees has, whatever their details. */
+export function listCommonKinds(all: readonly Nominee[]): ConcernKind[] {
+  const kinds = new Set((all[1]?.concerns ?? []).map(({ kind }) => kind));
+  return [...kinds].filter((kind) => all.every(({ concerns }) => concerns.some((one) => one.kind === kind)));
+}
+
 const complaintKinds: readonly ConcernKind[] = ["hold", "objection", "office", "unchecked"];
 
 export const isFreeOfComplaints = (nominees: readonly Nominee[]): boolean =>

@@ -5,6 +5,9 @@ import { usePageContext } from "./use-page-context.ts";
 
 export const maxUnfoldedItems = 12;
 
+/** Up to this length a list can still be read through, so its groups start open. */
+export const maxOpenItems = 60;
+
 type FoldsProps<Item> = {
   readonly items: readonly Item[];
   /** Called for each part of the list, so it must not emit a fixed `id`. */
@@ -78,8 +81,8 @@ function Totals({ labels }: { readonly labels: readonly string[] }) {
 export function NameFolds<Item>(props: Omit<FoldsProps<Item>, "title"> & { readonly title: Child }) {
   const { items, render, groupBy, isOpen = () => false, badge } = props;
   const groups = groupBy && items.length > maxUnfoldedItems ? [...Map.groupBy(items, groupBy)] : [];
-  const fold = (title: Child, part: readonly Item[], content: Child) => (
-    <details class="fold names" open={part.some((item) => isOpen(item))}>
+  const fold = (title: Child, part: readonly Item[], content: Child, startsOpen = false) => (
+    <details class="fold names" open={startsOpen || part.some((item) => isOpen(item))}>
       <summary>
         <strong>{title}</strong> ({part.length}) {badge}
       </summary>
@@ -90,7 +93,9 @@ export function NameFolds<Item>(props: Omit<FoldsProps<Item>, "title"> & { reado
     props.title,
     items,
     groups.length > 1
-      ? groups.toSorted(([a], [b]) => compareNames(a, b)).map(([title, part]) => fold(title, part, render(part)))
+      ? groups
+          .toSorted(([a], [b]) => compareNames(a, b))
+          .map(([title, part]) => fold(title, part, render(part), items.length <= maxOpenItems))
       : render(items),
   );
 }

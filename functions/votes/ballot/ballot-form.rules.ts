@@ -67,10 +67,9 @@ function nomineeFields(
 ): NamedField[] {
   const { nominationId: id, name } = candidate;
   const messages = ballotMessages[language];
-  const hint = paper.inCouncil ? `${messages.reasonHint} ${messages.askNow}` : messages.reasonHint;
   const reason = field.prose({
     label: messages.reason,
-    hint: wording ? undefined : hint,
+    hint: wording ? undefined : messages.reasonHint,
     error: messages.errors["reason-missing"](name),
     maxChars: sessionRules.maxReasonLength,
     printed: true,

@@ -28,7 +28,6 @@ export const ballotMessages = defineMessages({
     reason: "Lý do trả lại",
     reasonHint:
       "Xin nêu rõ giấy tờ hoặc số liệu, và không để lộ ông/bà là ai. Nếu hồ sơ được trả lại, ai đọc hồ sơ hoặc biên bản cũng thấy nguyên văn lý do này; nếu không, lý do không đến với ai.",
-    askNow: "Muốn hỏi, hoặc muốn người ký đọc được dù hồ sơ không bị trả lại, xin chọn “Hỏi đơn vị”.",
     asksForMore: "Hồ sơ chỉ được trả lại sau khi kiểm phiếu.",
     noEarlierAwards: "Đối tượng không có lưu ý về khen thưởng trước đây thì Liên minh chưa ghi nhận khen thưởng nào.",
     dossier: "Đọc hồ sơ",
@@ -145,7 +144,6 @@ export const ballotMessages = defineMessages({
     reason: "Reason for returning",
     reasonHint:
       "Name the paper or figure, and do not identify yourself. If the dossier is returned, every reader of the dossier or the minutes sees your words unchanged. Otherwise they reach nobody.",
-    askNow: "To get an answer, or to reach the signer even if the dossier is not returned, use “Ask the unit”.",
     asksForMore: "A dossier is returned only after the count.",
     noEarlierAwards: "A nominee without a note on earlier awards has none on record.",
     dossier: "Read the dossier",

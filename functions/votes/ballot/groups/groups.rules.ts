@@ -4,6 +4,7 @@ import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import type { VoteChoice, BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
+import { listCandidateFacts } from "../../session/view/candidate-facts.rules.ts";
 import { type BallotPaper, concernsOf, votableCandidates } from "../ballot.rules.ts";
 
 export const groupChoices = ["agree", "disagree", "abstain"] as const;
@@ -31,6 +32,14 @@ export function withGroups(paper: BallotPaper, shownSeparateIds: readonly string
 
 export const isGrouped = ({ groups }: BallotPaper, candidate: Candidate): boolean =>
   groups?.get(candidate.award)?.includes(candidate) === true;
+
+/** The nominees with their concerns, as a roster names them. */
+export const listRoster = (paper: BallotPaper, candidates: readonly Candidate[]) =>
+  candidates.map((one) => ({
+    ...one,
+    about: listCandidateFacts(one).join(", "),
+    concerns: [...concernsOf(paper, one)],
+  }));
 
 type Choices = ReadonlyMap<string, { readonly choice: VoteChoice | undefined }>;
 

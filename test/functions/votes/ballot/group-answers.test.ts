@@ -112,6 +112,7 @@ it("opens the folds around an error, and refuses a group answer that is not offe
     "Xem tên, cho ý kiến riêng",
     "Gia Lai",
     "Tổ 5",
+    "Kon Tum",
   ]);
   for (const wrong of [{ [group]: "return" }, { "group-FLAG_VCA": "agree" }])
     expect((await send({ ...complete, ...wrong, step: "cast" })).status).toBe(400);
