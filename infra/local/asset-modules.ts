@@ -42,6 +42,7 @@ export async function generateAssetModules(): Promise<readonly AssetModule[]> {
     createAsset("passkey", "js", await minifyFile("functions/platform/assets/passkey.js", "js")),
     createAsset("pending", "js", await minifyFile("functions/platform/assets/pending.js", "js")),
     createAsset("points", "js", await minifyFile("functions/platform/assets/points.js", "js")),
+    createAsset("secret", "js", await minifyFile("functions/platform/assets/secret.js", "js")),
     createAsset("viewer", "js", await minifyFile("functions/platform/assets/viewer.js", "js")),
     createAsset("icon", "svg", await readFile(new URL("functions/platform/assets/icon.svg", root))),
     ...(await readHandoutPictures()),

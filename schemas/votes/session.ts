@@ -251,6 +251,8 @@ export const Session = SessionSummary.extend({
   withdrawn: z.array(WithdrawnNominee).optional(),
   /** Nominees who were frozen at the announcement. They keep waiting, whatever their count. */
   heldBack: WithheldNominees.optional(),
+  /** The last round that had begun before data format 21. Releases before 0.19.0 emailed their receipts. */
+  lastRoundWithEmailedReceipts: PositiveInt.optional(),
 });
 export type Session = z.infer<typeof Session>;
 

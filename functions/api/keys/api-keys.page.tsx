@@ -103,7 +103,7 @@ function MakeForm({ form, salt, proof }: Props) {
 export function NewApiKeyPage({ name, secret }: { readonly name: string; readonly secret: string }) {
   const messages = apiKeyMessages[usePageContext().language];
   return (
-    <Layout title={messages.secret}>
+    <Layout title={messages.secret} script="secret">
       <PageHead title={messages.madeTitle(name)} lead={messages.copyNow} />
       <p>
         <code>{secret}</code>

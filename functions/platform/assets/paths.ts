@@ -11,6 +11,7 @@ export const assetPaths = {
   passkey: "/assets/passkey.9461235ee8fa.js",
   pending: "/assets/pending.4448bebbeb39.js",
   points: "/assets/points.b42ec351c297.js",
+  secret: "/assets/secret.e9134db25ec8.js",
   viewer: "/assets/viewer.e6044ee1ae62.js",
   icon: "/assets/icon.dbb6f9855ca9.svg",
   handoutAddress: "/assets/handout-address.7165620ed7c1.webp",

@@ -13,13 +13,13 @@ import { SiteSearch } from "./site-search.tsx";
 import { Icon } from "./state-tag.tsx";
 import { usePageContext } from "./use-page-context.ts";
 
-type Script = "upload" | "compare" | "passkey" | "viewer" | "points";
+type Script = "upload" | "compare" | "passkey" | "viewer" | "points" | "secret";
 
 type Props = {
   readonly title: string;
   /** `reading` is 40 rem, for forms and text. `board` is 70 rem, for tables. `sheet` is a board made for printing. */
   readonly width?: "reading" | "board" | "sheet";
-  /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form, or a `DocumentViewer`, need one. */
+  /** Loads a further script; only pages with a `data-upload`, `data-compare` or `data-passkey` form, a `DocumentViewer` or a secret need one. */
   readonly script?: Script | readonly Script[];
   /** Reloads or redirects after a delay, for a page that waits for a result. */
   readonly refresh?: { readonly seconds: number; readonly to: string } | undefined;

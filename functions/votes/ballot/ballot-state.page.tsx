@@ -72,17 +72,16 @@ export function BallotStatePage(props: Props) {
   const messages = ballotMessages[language];
   const { title } = describeStatus(props, language);
   const refusal = refused && messages.refused[refused];
-  const receiptTitle = receipt === undefined ? undefined : receiptMessages[language].cast.title;
+  if (receipt !== undefined) return <JustCastPage {...props} receipt={receipt} />;
 
   return (
-    <Layout title={refusal ?? receiptTitle ?? title}>
+    <Layout title={refusal ?? title}>
       {refusal !== undefined && (
         <Notice kind="problem" title={refusal}>
           <p>{title}.</p>
         </Notice>
       )}
       <PageHead title={session.title} caption={session.bodyName} />
-      {receipt !== undefined && <NewReceiptNotice sessionId={session.id} receipt={receipt} />}
       {/* Voters have no account, so their ballot link shows the result. */}
       {session.state === "announced" && <ResultCard session={session} />}
       <StatusNotice {...props} />
@@ -117,13 +116,27 @@ export function BallotStatePage(props: Props) {
   );
 }
 
-/** A new receipt has its own notice, which says that the ballot is in the box. */
+/** Says little besides the receipt. Her link shows the rest whenever she opens it again. */
+function JustCastPage(props: Props & { readonly receipt: string }) {
+  const { language } = usePageContext();
+  const { session, receipt } = props;
+  const isVoid = isBallotVoid(props);
+  return (
+    <Layout title={receiptMessages[language].cast.title} script="secret">
+      <PageHead title={session.title} caption={session.bodyName} />
+      {isVoid && <StatusNotice {...props} />}
+      <NewReceiptNotice sessionId={session.id} receipt={receipt} isVoid={isVoid} />
+      {session.state === "announced" ? <ResultCard session={session} /> : <PendingResult {...props} />}
+      <OtherVotes {...props} />
+    </Layout>
+  );
+}
+
 function StatusNotice(props: Props) {
   const { language } = usePageContext();
-  const { status, receipt } = props;
+  const { status } = props;
   const { title, text } = describeStatus(props, language);
   const isVoid = isBallotVoid(props);
-  if (receipt !== undefined && !isVoid) return null;
 
   return (
     <Notice kind={isVoid ? "warning" : (noticeKinds[status] ?? "warning")} title={title}>

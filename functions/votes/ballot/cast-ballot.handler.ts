@@ -163,10 +163,12 @@ async function serveUnusableLink(deps: BallotDeps, request: LinkRequest, link: U
   }
   if (isPost) return redirectToReceipt(request, receipt.seed);
 
-  const shown = { sessionId, receipt: receipt.code };
-  if (link.outcome === "dead") return forgetSeed(await htmlReply(pageContext, NewReceiptPage, shown));
+  if (link.outcome === "dead") {
+    const shown = { sessionId, receipt: receipt.code, isVoid: link.why === "cancelled" };
+    return forgetSeed(await htmlReply(pageContext, NewReceiptPage, shown));
+  }
   const state = await loadBallotState(deps, link, request.query);
-  return forgetSeed(await htmlReply(pageContext, BallotStatePage, { ...state, ...shown }));
+  return forgetSeed(await htmlReply(pageContext, BallotStatePage, { ...state, receipt: receipt.code }));
 }
 
 /** The page's buttons resend the invitation to another open vote. */

@@ -2,14 +2,14 @@ import { Fold } from "#functions/platform/components/fold.tsx";
 import { FoldedList } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Session, SessionResult } from "#schemas/votes/session.ts";
 import { receiptMessages } from "../ballot/receipts/receipts.messages.ts";
 import { voteMessages } from "../session/votes.messages.ts";
 import { provinceLookup } from "./result-rows.page.tsx";
-import { publishedResults, type PublishedResult } from "./secrecy.rules.ts";
+import { mayHaveEmailedReceipts, publishedResults, type PublishedResult } from "./secrecy.rules.ts";
 
 type Props = {
-  readonly session: Pick<Session, "candidates" | "results" | "rules">;
+  readonly session: Pick<Session, "candidates" | "lastRoundWithEmailedReceipts" | "results" | "rules">;
   /** Codes of the visitor's own votes, derived from the receipt they entered. */
   readonly ownCodes?: ReadonlySet<string>;
 };
@@ -22,14 +22,16 @@ export function PublishedVoteLists({ session, ownCodes }: Props) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   const { choices, noQuorum } = voteMessages[language];
+  const isListed = ({ quorate, round }: SessionResult) => quorate && !mayHaveEmailedReceipts(session, round);
   return (
     <Fold title={messages.entries} open={ownCodes !== undefined}>
-      {session.results.some(({ quorate }) => quorate) && <p>{messages.entriesLead}</p>}
+      {session.results.some(isListed) && <p>{messages.entriesLead}</p>}
       {session.results.map((result) => (
         <>
           {session.results.length > 1 && <h3>{messages.round(result.round)}</h3>}
           {!result.quorate && <p>{noQuorum(result.present, result.mayVote, result.quorum)}</p>}
-          {result.quorate && (
+          {result.quorate && !isListed(result) && <p>{messages.maybeEmailed}</p>}
+          {isListed(result) && (
             <FoldedList
               items={publishedResults(session, result)}
               groupBy={provinceLookup(session)}

@@ -17,6 +17,12 @@ export type PublishedResult = CandidateResult & {
   readonly tieOffice?: TieOffice;
 };
 
+/** Others may read a member's mailbox, so neither such a receipt nor a code that derives from it shows a choice. */
+export const mayHaveEmailedReceipts = (
+  { lastRoundWithEmailedReceipts = 0 }: Pick<Session, "lastRoundWithEmailedReceipts">,
+  round: number,
+): boolean => round <= lastRoundWithEmailedReceipts;
+
 /**
  * Returns a round's results for pages, API responses, emails and documents. Removes everything derived from the ballots
  * if the round had no quorum, a nominee's own counts are secret, or only the early voters answered on it before it

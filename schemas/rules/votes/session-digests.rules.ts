@@ -53,11 +53,14 @@ export function sessionOpeningDigest(session: Session, sha256: (text: string) =>
   );
 }
 
+/** The workflow's bookkeeping, and the mark that a migration adds to sessions that had already ended. */
+const unhashedFields = ["version", "taskToken", "runs", "done", "lastRoundWithEmailedReceipts"] as const;
+
 /**
- * Hashes the whole record of an announced or cancelled session, except its workflow bookkeeping. Returns undefined in
+ * Hashes the whole record of an announced or cancelled session, except its unhashed fields. Returns undefined in
  * any other state.
  */
 export const endedSessionDigest = (session: Session, sha256: (text: string) => string): string | undefined =>
   session.state === "announced" || session.state === "cancelled"
-    ? digestWithout(Session.parse(session), ["version", "taskToken", "runs", "done"], sha256)
+    ? digestWithout(Session.parse(session), unhashedFields, sha256)
     : undefined;

@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import type { Browser } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
@@ -10,11 +10,20 @@ import { openBrowserPage } from "../support/open-browser-page.ts";
 const stage = inject("stage");
 let browser: Browser;
 beforeAll(async () => {
-  browser = await launchBrowser();
+  browser = await launchBrowser({ keepsPagesForBack: true });
 });
 afterAll(() => browser.close());
 
-it("shows on Back that a ballot was cast, without its choices or a resubmit prompt", async () => {
+/** Returns the text of the previous page. Playwright's own `goBack` never ends for a page that was kept in memory. */
+async function goBack(page: Page): Promise<string> {
+  await page.evaluate("document.querySelector('main').dataset.left = ''; history.back()");
+  const readText = () =>
+    page.evaluate<string>("document.querySelector('main:not([data-left])')?.textContent ?? ''").catch(String);
+  await expect.poll(readText).toMatch(/phiếu|hồ sơ/iu);
+  return readText();
+}
+
+it("shows on Back that a ballot was cast, without its receipt, its choices or a resubmit prompt", async () => {
   await using visit = await openBrowserPage(browser, stage.url);
   const { page } = visit;
   const ballot = await waitForEmailedLink(stage.url, demoUsers.voters["Đắk Lắk"], "ballot", "Tây Nguyên");
@@ -34,10 +43,30 @@ it("shows on Back that a ballot was cast, without its choices or a resubmit prom
   const notice = page.locator(".notice.done");
   expect(await notice.textContent()).toContain("Đã nhận phiếu");
   expect(await page.evaluate("localStorage.length")).toBe(0);
-  for (let times = 1; times <= 3; times += 1) {
-    await page.goBack();
-    expect(await notice.textContent()).toContain("Ông/bà đã bỏ phiếu trong phiên này");
-    expect(await page.locator("main").textContent()).not.toContain("Đồng ý");
+  expect(await page.locator("main a[href^='/receipts']").count()).toBe(0);
+
+  await page.goto("/privacy");
+  for (let times = 1; times <= 4; times += 1) {
+    const text = await goBack(page);
+    expect(text).toContain("Ông/bà đã bỏ phiếu trong phiên này");
+    expect(text).not.toContain("Đồng ý");
+    expect(await page.locator(".receipt").count()).toBe(0);
+  }
+});
+
+it("shows on Back neither a checked receipt nor its ballot", async () => {
+  await using visit = await openBrowserPage(browser, stage.url);
+  const { page } = visit;
+  await page.goto(`/receipts?session=${stage.sessions.announced}`);
+  await page.locator("#receipt").fill(stage.receipt);
+  await page.locator("main form button").click();
+  await page.getByText("Lá phiếu của ông/bà đã được đếm").waitFor();
+  await page.waitForLoadState();
+
+  await page.goto("/privacy");
+  for (let times = 1; times <= 2; times += 1) {
+    expect(await goBack(page)).not.toContain("Đồng ý");
+    expect(await page.locator("#receipt").inputValue()).toBe("");
   }
 });
 

@@ -35,12 +35,14 @@ const disabledFeatures = [
  * Launches the local Chromium with only PATH inherited, so that pages render the same for every
  * user.
  */
-export const launchBrowser = async (): Promise<Browser> => {
+export const launchBrowser = async ({ keepsPagesForBack = false } = {}): Promise<Browser> => {
   const executablePath = findChromium();
   if (!executablePath) throw new Error("there is no Chromium on this machine; CHROMIUM can name one");
   mkdirSync(home, { recursive: true });
   return chromium.launch({
     executablePath,
+    // Playwright turns off the back-forward cache, which people's browsers have.
+    ignoreDefaultArgs: keepsPagesForBack ? ["--disable-back-forward-cache"] : [],
     args: [
       "--disable-gpu",
       `--disable-features=${disabledFeatures.join(",")}`,

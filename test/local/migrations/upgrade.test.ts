@@ -3,8 +3,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readSendingState, writeSendingState } from "#infra/local/host/backup/sending-state.ts";
 import { type Host, startHost } from "#infra/local/host/host.ts";
-import { closeBrowsers, signedInBrowser, createBrowser } from "#infra/scenarios/demo/browser.ts";
+import { closeBrowsers, signedInBrowser, createBrowser, postsTo } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
+import { fetchEmailsTo, findLinkPath } from "#infra/scenarios/demo/mailbox.ts";
 import { loadBaseRegistry } from "#infra/scenarios/demo/start-demo.ts";
 import { submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByLink } from "#infra/scenarios/demo/steps/reviews.ts";
@@ -469,6 +470,28 @@ describe.each(samples)(
       await host.clock.advance(2 * 3_600_000);
       await host.invoke("SealRecords", {});
       expect(await verifyAll(host)).toEqual([]);
+    });
+
+    it.runIf(name === "format-19-open-vote")("shows no choice to the reader of an emailed receipt", async () => {
+      const { host } = upgraded;
+      const mails = await fetchEmailsTo(host.url, demoUsers.voters["Gia Lai"]);
+      const { text } = mails.find(({ subject }) => subject.startsWith("Đã nhận phiếu"))!;
+      const browser = createBrowser(host.url);
+      const form = await browser.open(/\/receipts\?\S+/u.exec(text)![0]);
+      const receipt = /Mã biên nhận: (.+)/u.exec(text)![1]!;
+
+      const status = await browser.send(form, postsTo("/receipts"), { receipt });
+      expect(status.text).toContain("đã được đếm");
+      expect(status.text).not.toMatch(/đồng ý/iu);
+      // A code derives from the receipt, so the list of single ballots would show the choice too.
+      const result = await browser.open(
+        findLinkPath(
+          mails.find((mail) => findLinkPath(mail, "ballot"))!,
+          "ballot",
+        )!,
+      );
+      expect(result.text).toContain("có thể đã được gửi qua thư");
+      expect(result.html).not.toMatch(/<code>[A-Z2-7]{10}</u);
     });
   },
 );

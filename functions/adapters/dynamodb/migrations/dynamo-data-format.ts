@@ -39,6 +39,7 @@ import {
 import { indexTasks, signImportedAwards } from "./to-format-4.ts";
 import { upgradeDossiers } from "./to-format-8.ts";
 import { listReturnedPapers, listWithdrawnGrants } from "./to-format-11.ts";
+import { markEmailedReceipts } from "./votes/mark-emailed-receipts.ts";
 
 const implementations: Readonly<Record<TableMigrationName, (context: MigrationContext) => Promise<void>>> = {
   "sign-links": signLegacyLinks,
@@ -79,6 +80,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "mark-blank-papers": markBlankPapers,
   "rekey-queues": indexNominations,
   "recount-pauses": countOpenNominations,
+  "mark-emailed-receipts": markEmailedReceipts,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

@@ -2,26 +2,26 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Id } from "#schemas/primitives.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { receiptMessages } from "./receipts.messages.ts";
 import { formatReceipt } from "./receipts.rules.ts";
 
-type Props = { readonly sessionId: Id; readonly receipt: string };
+type Props = { readonly sessionId: Id; readonly receipt: string; readonly isVoid: boolean };
 
-export function NewReceiptNotice({ sessionId, receipt }: Props) {
+/** Its page must not link to the form that checks a receipt: the code is gone once she leaves. */
+export function NewReceiptNotice({ sessionId, receipt, isVoid }: Props) {
   const messages = receiptMessages[usePageContext().language];
   return (
     <Notice kind="done" title={messages.cast.title}>
-      <p>{messages.cast.lead}</p>
+      <p>
+        {!isVoid && <strong>{messages.cast.counts}</strong>} {messages.cast.optional}
+      </p>
       <p>
         {messages.receipt}: <strong class="receipt">{formatReceipt(receipt)}</strong>
       </p>
       <p>
-        <strong>{messages.cast.keep}</strong> {messages.cast.use}
-      </p>
-      <p>
         {messages.cast.session}: <code>{sessionId}</code>
       </p>
+      <p>{messages.cast.use}</p>
     </Notice>
   );
 }
@@ -30,12 +30,9 @@ export function NewReceiptNotice({ sessionId, receipt }: Props) {
 export function NewReceiptPage(props: Props) {
   const messages = receiptMessages[usePageContext().language];
   return (
-    <Layout title={messages.cast.title}>
+    <Layout title={messages.cast.title} script="secret">
       <PageHead title={messages.receipt} />
       <NewReceiptNotice {...props} />
-      <p class="action">
-        <a href={`${routes.receipts()}?session=${props.sessionId}`}>{messages.link}</a>
-      </p>
     </Layout>
   );
 }

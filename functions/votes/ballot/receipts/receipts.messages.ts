@@ -5,9 +5,9 @@ export const receiptMessages = defineMessages({
   vi: {
     cast: {
       title: "Đã nhận phiếu của ông/bà",
-      lead: "Phiếu đã được niêm phong và bỏ vào hòm, tách khỏi tên ông/bà.",
-      keep: "Xin chép lại ngay: mã chỉ hiện một lần và không gửi qua thư.",
-      use: "Khi đã công bố kết quả, mã này cho biết ông/bà đã chọn gì, nên xin không đưa cho ai. Mất mã thì phiếu vẫn được tính.",
+      counts: "Phiếu của ông/bà được tính.",
+      optional: "Giữ mã dưới đây hay không là tùy ông/bà.",
+      use: "Mã chỉ hiện một lần. Khi có kết quả, mã cho biết ông/bà đã chọn gì, nên xin không đưa cho ai.",
       session: "Mã phiên",
     },
     title: "Kiểm tra biên nhận phiếu bầu",
@@ -47,6 +47,9 @@ export const receiptMessages = defineMessages({
     counted: "Dưới đây là từng ý kiến đã đếm của lá phiếu này, kèm mã riêng.",
     countedNext: (contact: string) =>
       `Xin so với điều ông/bà đã chọn. Nếu có dòng nào khác, xin giữ mã và báo ngay ${contact}; phiếu gốc còn được giữ để kiểm lại.`,
+    countedInSecret: "Lá phiếu có trong kết quả đã công bố, nhưng trang này không hiện các ý kiến của phiếu.",
+    maybeEmailed:
+      "Mã biên nhận của vòng này có thể đã được gửi qua thư. Để giữ kín lá phiếu, hệ thống không hiện ý kiến của từng phiếu.",
     votes: "Lá phiếu này",
     columns: {
       name: "Đối tượng",
@@ -68,9 +71,9 @@ export const receiptMessages = defineMessages({
   en: {
     cast: {
       title: "Your ballot was received",
-      lead: "It is sealed and in the ballot box, apart from your name.",
-      keep: "Write it down now: it is shown only once, and is not emailed.",
-      use: "After the result it shows what you chose, so give it to nobody. Your ballot counts even if you lose it.",
+      counts: "Your ballot counts.",
+      optional: "Keeping the code below is up to you.",
+      use: "It is shown only once. After the result it shows what you chose, so give it to nobody.",
       session: "Session code",
     },
     title: "Check a ballot receipt",
@@ -110,6 +113,8 @@ export const receiptMessages = defineMessages({
     counted: "These are the votes counted for this ballot, each with its code.",
     countedNext: (contact) =>
       `Please compare them with what you chose. If any differ, keep the receipt and contact ${contact} immediately. The ballot is still stored and can be recounted.`,
+    countedInSecret: "It is part of the published result, but this page does not show its votes.",
+    maybeEmailed: "This round's receipts may have been emailed. To keep the ballots secret, no single ballot is shown.",
     votes: "This ballot",
     columns: { name: "Nominee", choice: "Counted as", code: "Code" },
     noVote: (why) => `No vote (${why})`,

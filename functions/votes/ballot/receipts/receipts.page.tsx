@@ -65,7 +65,7 @@ export function ReceiptFormPage({ session, form, unknown, loss }: Props) {
   const { language } = usePageContext();
   const messages = receiptMessages[language];
   return (
-    <Layout title={messages.title}>
+    <Layout title={messages.title} script="secret">
       <FormProblems form={form} />
       {unknown === true && (
         <Notice kind="problem" title={messages.unknownTitle}>
@@ -105,7 +105,7 @@ export function ReceiptStatusPage({ session, result }: ReceiptStatusPageProps) {
   const messages = receiptMessages[language];
   const { title, kind, body, next } = statusNotice(pageContext, session, result);
   return (
-    <Layout title={title}>
+    <Layout title={title} script="secret">
       <PageHead
         title={session.title}
         caption={result.round > 1 ? `${session.bodyName} – ${messages.round(result.round)}` : session.bodyName}
@@ -191,9 +191,11 @@ function statusNotice({ language }: PageContext, session: Session, { status, rou
       const next = messages.missingNext(nameContact(session, language));
       return { kind: "problem", title, body, next } as const;
     }
-    case "counted": {
-      const { countedTitle: title, counted: body } = messages;
-      const next = messages.countedNext(nameContact(session, language));
+    case "counted":
+    case "counted-in-secret": {
+      const title = messages.countedTitle;
+      const body = status === "counted" ? messages.counted : messages.countedInSecret;
+      const next = status === "counted" ? messages.countedNext(nameContact(session, language)) : messages.maybeEmailed;
       if (!hasRoundFailed(session, round)) return { kind: "done", title, body, next } as const;
       return { kind: "warning", title, body: `${ballotMessages[language].failedRound} ${body}`, next } as const;
     }

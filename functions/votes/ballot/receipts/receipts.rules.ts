@@ -4,6 +4,7 @@ import { Id } from "#schemas/primitives.ts";
 import { remainingCandidates, roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import type { VoteChoice } from "#schemas/votes/ballot-answer.ts";
 import type { Session, SessionResult } from "#schemas/votes/session.ts";
+import { mayHaveEmailedReceipts } from "../../results/secrecy.rules.ts";
 
 /** The vote published under a ballot's code for one nominee. `choice` is undefined if the ballot has none. */
 type CountedVote = {
@@ -13,10 +14,13 @@ type CountedVote = {
   readonly choice: VoteChoice | undefined;
 };
 
-/** The status of the ballot that a receipt belongs to. `missing`: it was cast but is not in the published result. */
+/**
+ * The status of the ballot that a receipt belongs to. `missing`: it was cast but is not in the published result.
+ * `counted-in-secret`: it was counted, but the receipt may have been emailed.
+ */
 export type ReceiptStatus =
   | { readonly status: "unknown" }
-  | { readonly status: "waiting" | "cancelled" | "missing"; readonly round: number }
+  | { readonly status: "waiting" | "cancelled" | "missing" | "counted-in-secret"; readonly round: number }
   | {
       readonly status: "counted";
       readonly round: number;
@@ -46,13 +50,16 @@ export function getReceiptStatus(
   const counted = session.results
     .map((result) => ({ round: result.round, votes: findPublishedVotes(result, codeFor) }))
     .find(({ votes }) => votes.some(({ choice }) => choice !== undefined));
-  if (counted) return { status: "counted", ...counted };
+  if (counted) return describeCounted(session, counted.round, counted.votes);
   if (castRound === undefined) return { status: "unknown" };
   const result = session.results.find(({ round }) => round === castRound);
   return result && mayHaveEmptyBallots(session, result)
-    ? { status: "counted", round: castRound, votes: findPublishedVotes(result, codeFor) }
+    ? describeCounted(session, castRound, findPublishedVotes(result, codeFor))
     : { status: "missing", round: castRound };
 }
+
+const describeCounted = (session: Session, round: number, votes: readonly CountedVote[]): ReceiptStatus =>
+  mayHaveEmailedReceipts(session, round) ? { status: "counted-in-secret", round } : { status: "counted", round, votes };
 
 /** Whether withdrawals left a member without a nominee. Such a ballot publishes no vote. */
 const mayHaveEmptyBallots = (session: Session, { round, damage }: SessionResult): boolean =>

@@ -170,6 +170,13 @@ describe("after the announcement, a receipt", () => {
     expect(page.match(/\(lá phiếu này\)/g)).toHaveLength(2);
   });
 
+  it("shows neither a choice nor a code if its round's receipts may have been emailed", async () => {
+    const marked = (session: Session) => ({ ...session, lastRoundWithEmailedReceipts: 1 });
+    const { page } = await check(receiptFields("an-kon-tum"), "", marked);
+    expect(page).toContain("Lá phiếu của ông/bà đã được đếm");
+    expect(page).not.toMatch(/đồng ý|<code>/iu);
+  });
+
   it("is never echoed in the response", async () => {
     for (const personId of receipts.keys()) {
       const { page } = await check(receiptFields(personId));
