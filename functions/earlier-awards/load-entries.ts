@@ -160,7 +160,7 @@ async function findDuplicate(
   if (entry.source) return findMatch(entry, names, own, records);
 
   // As in `listFormerWordings`, the mark of a revocation makes the old name match only its own paper.
-  const renamed = awards.flatMap(({ correctedTo, ...past }) =>
+  const renamed = awards.flatMap(({ correctedTo, formerNames: _formerNames, ...past }) =>
     correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },
   );
   const formerWordings = await loadFormerWordings(deps, awards);

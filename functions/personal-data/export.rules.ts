@@ -74,7 +74,7 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       ...describeTexts(nomination),
       files: fileNames.join("; "),
       decision: nomination.decisionNumber,
-      correctedName: nomination.correction?.name,
+      correctedName: nomination.correction?.name ?? nomination.correctedName,
       correctedPosition: nomination.amendedLine?.kind?.to,
       correctedPlace: nomination.amendedLine?.place?.to,
       correctedAward: nomination.correction && shortAwardName(nomination.correction.award)[language],

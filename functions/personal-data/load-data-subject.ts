@@ -12,6 +12,8 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
 import type { Organisation, PastAward, Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
+import { listClaimants } from "#schemas/rules/award-claims.rules.ts";
+import { isAnothersName } from "#schemas/rules/former-names.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { matchesSearch } from "#schemas/values/normalise-text.ts";
@@ -72,7 +74,7 @@ function listNominees(
   awards: readonly PastAward[],
   entries: DataSubject["awardEntries"],
 ): NamedPerson[] {
-  const nominated = nominations.map(({ nominee }) => nominee).filter(({ kind }) => kind === "individual");
+  const nominated = nominations.flatMap(listClaimants).filter(({ kind }) => kind === "individual");
   const personalEntries = entries.filter(({ nomineeKind }) => nomineeKind === "individual");
   const awarded = [...awards, ...personalEntries].map(({ nominee, namesake }) => ({ name: nominee, namesake }));
   const corrected = awards.flatMap(({ correctedTo, namesake }) =>
@@ -176,9 +178,9 @@ async function loadNominee(
   ]);
   if (!unit) throw new NotFound("No unit has this id");
   const isSubject = (name: string | undefined, namesake = "") => name === key.nominee && namesake === key.namesake;
-  const own = owned.filter(
-    ({ nominee: { kind, name, namesake }, correction }) =>
-      kind === "individual" && (isSubject(name, namesake) || isSubject(correction?.name, namesake)),
+  // Only a record's own names count. Following one record's names to another could hand over a colleague's dossiers.
+  const own = owned.filter((nomination) =>
+    listClaimants(nomination).some(({ kind, name, namesake }) => kind === "individual" && isSubject(name, namesake)),
   );
   return {
     ...noRecords,
@@ -190,7 +192,8 @@ async function loadNominee(
       fileNames: (await nominations.listFiles(nomination.id)).map(({ name }) => name),
     })),
     awards: awards.filter(
-      ({ nominee, correctedTo, namesake }) => isSubject(nominee, namesake) || isSubject(correctedTo, namesake),
+      ({ nominee, correctedTo, namesake, formerNames }) =>
+        (isSubject(nominee, namesake) && !isAnothersName(nominee, formerNames)) || isSubject(correctedTo, namesake),
     ),
     awardEntries: entries.filter(
       ({ state, nominee, namesake }) => state !== "confirmed" && isSubject(nominee, namesake),

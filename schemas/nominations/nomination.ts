@@ -21,6 +21,7 @@ import { AssistedWriting } from "./assisted-writing.ts";
 import { Concern, EarlierNomination, PapersOfOneFile } from "./concern.ts";
 import { DossierTexts, type ProseField } from "./dossier-texts.ts";
 import { historySummaryFields } from "./event.ts";
+import { FormerName } from "./former-name.ts";
 import { Freeze } from "./freeze.ts";
 import { ScoreSheet } from "./scores.ts";
 import { SubmitAttempt } from "./submit-attempt.ts";
@@ -219,6 +220,8 @@ export const Nomination = z.object({
   correction: z.object({ name: NonEmptyString, award: AwardCodeSchema, paper: NumberAndDate.optional() }).optional(),
   /** Repeats the amendments of its decision, so `verify` recomputes it too. Read the post through `printedNominee`. */
   amendedLine: AmendedLine.optional(),
+  /** Repeats those of its award's row. Read them through `listClaimants`. */
+  formerNames: z.array(FormerName).optional(),
   /** How many times its workflow was started. Set if an execution failed. */
   runs: PositiveInt.optional(),
   createdAt: Instant,
@@ -260,5 +263,6 @@ export const NominationSummary = Nomination.pick({
   voidedGrantId: true,
   amended: true,
   correction: true,
+  formerNames: true,
 });
 export type NominationSummary = z.infer<typeof NominationSummary>;

@@ -48,6 +48,8 @@ export const RegistryFile = z.object({
   clusters: z.array(Cluster).default([]),
   campaigns: z.array(Campaign).default([]),
   seasons: z.array(NewSeason).default([]),
-  pastAwards: z.array(PastAward.omit({ amendedLine: true, dossier: true, entry: true, isRepeat: true })).default([]),
+  pastAwards: z
+    .array(PastAward.omit({ amendedLine: true, dossier: true, entry: true, formerNames: true, isRepeat: true }))
+    .default([]),
 });
 export type RegistryFile = z.infer<typeof RegistryFile>;

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { signingCapacities, type SigningCapacity } from "../catalogue/documents/signing-capacities.ts";
 import { AmendedLine } from "../documents/amended-line.ts";
+import { FormerName } from "../nominations/former-name.ts";
 import { Id, Instant, LocalDate, Slug, PositiveInt, NonEmptyString } from "../primitives.ts";
 import { JoinRecord } from "./joining.ts";
 
@@ -215,6 +216,8 @@ export const PastAward = z.object({
   citation: z.string().optional(),
   /** The nominee's name as a later decision corrected it. */
   correctedTo: z.string().optional(),
+  /** The names that a decision of this system, or a province's corrected line, gave the awardee before. */
+  formerNames: z.array(FormerName).optional(),
   /** Of a row that is `decidedHere`. */
   amendedLine: AmendedLine.optional(),
   /** The citation of the decision that revoked the award. A revoked award no longer counts. */

@@ -3,6 +3,7 @@ import type { Nomination, NominationSummary, Nominee } from "../nominations/nomi
 import type { Organisation, Season } from "../registry/registry.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
 import { awardStanding } from "./award-standing.rules.ts";
+import { isAnothersName } from "./former-names.rules.ts";
 import { proposedAward } from "./registry/cluster.rules.ts";
 
 /** The period in which a nominee can receive an award only once. */
@@ -40,15 +41,26 @@ export function holdsAward(nomination: NominationSummary, award: AwardCode = nom
 }
 
 /**
- * A corrected dossier claims its award under both names. Publication frees a person's mistyped name, because a
- * colleague may bear it.
+ * A corrected dossier claims its award under its present name, and under each former one that is the nominee's own.
+ * Until the office has answered, it keeps the name that was signed.
  */
-export function listClaimants({ nominee, correctedName, ending }: NominationSummary): Nominee[] {
-  if (correctedName === undefined) return [nominee];
-  return [
-    { ...nominee, name: correctedName },
-    ...(ending === "decided" && nominee.kind === "individual" ? [] : [nominee]),
-  ];
+export function listClaimants({
+  nominee,
+  correctedName,
+  correction,
+  formerNames = [],
+  ending,
+}: NominationSummary): Nominee[] {
+  // Publication frees a person's mistyped name, because a colleague may bear it.
+  const isTypoFreed = correctedName !== undefined && ending === "decided" && nominee.kind === "individual";
+  const signedNames = [correctedName, isTypoFreed ? undefined : nominee.name].filter((name) => name !== undefined);
+
+  const names = new Set([
+    ...(correction ? [correction.name] : []),
+    ...signedNames.filter((name) => !isAnothersName(name, formerNames)),
+    ...formerNames.filter(({ whose }) => whose === "own").map(({ name }) => name),
+  ]);
+  return [...names].map((name) => ({ ...nominee, name }));
 }
 
 export type AwardClaim = {

@@ -4,6 +4,7 @@ import type { Nomination } from "../nominations/nomination.ts";
 import type { Organisation, OrganisationKind, PastAward } from "../registry/registry.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
 import type { Candidate } from "../votes/session.ts";
+import { isAnothersName, listAwardeeNames } from "./former-names.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 import { hasTeamWord, isTeamName, toTeamKey } from "./team-name.rules.ts";
 
@@ -20,13 +21,21 @@ export function selectNomineeHistory(
   if (!isTeamName(nominee.name, names))
     return selectNomineeAwards(nominee, awards, names).filter((past) => !isTeamAward(past, names));
 
-  const team = toTeamKey(nominee.name, names);
-  const wordings = awards
-    .flatMap((past) => [past.nominee, past.correctedTo ?? past.nominee])
-    .filter((wording) => toTeamKey(wording, names) === team);
-  return selectNomineeAwards(nominee, awards, wordings).filter((past) =>
-    wordings.some((wording) => wording === past.nominee || wording === past.correctedTo),
+  const teams = listAwardeeNames(nominee, awards, names).map((name) => toTeamKey(name, names));
+  const wordings = awards.flatMap(listCollectiveNames).filter((wording) => teams.includes(toTeamKey(wording, names)));
+  return selectCollectiveAwards(awards, wordings).filter((past) =>
+    listCollectiveNames(past).some((name) => wordings.includes(name)),
   );
+}
+
+/** Selects the nominee's own among entries that do not count, under every name that the unit's `awards` give her. */
+export function selectEnteredHistory(
+  nominee: Pick<Candidate, "kind" | "name" | "namesake">,
+  entered: readonly PastAward[],
+  { awards, names }: { readonly awards: readonly PastAward[]; readonly names: readonly string[] },
+): PastAward[] {
+  const unlinked = entered.map(({ formerNames: _formerNames, ...past }): PastAward => past);
+  return selectNomineeHistory(nominee, [...awards, ...unlinked], names).filter((past) => unlinked.includes(past));
 }
 
 /** Whether a collective's award is a team's. A registry file may word the unit freely, so its row must name a team. */
@@ -42,39 +51,52 @@ export function isTeamAward(past: PastAward, unitNames: readonly string[]): bool
  * Revoked awards are included, marked as such, and must not be counted. Eligibility and the checks for duplicates use it.
  */
 export function selectNomineeAwards(
-  { kind, name, namesake }: Pick<Candidate, "kind" | "name" | "namesake">,
+  nominee: Pick<Candidate, "kind" | "name" | "namesake">,
   awards: readonly PastAward[],
   names: readonly string[],
 ): PastAward[] {
-  const knownNames = new Set([name, ...names].map(normaliseUnitForMatch));
-  const personName = normalisePersonName(name);
-  const nomineeAwards = awards.filter((past) => {
-    const { award, nominee, correctedTo = nominee, entry } = past;
-    if (entry && entry.nomineeKind !== kind) return false;
-    if (entry && kind === "collective") return true;
-    if (kind === "individual")
-      return isSamePosition(past.namesake, namesake) && normalisePersonName(correctedTo) === personName;
-    const isForIndividuals = isAwardCode(award) && getAward(award).for.includes("individual");
-    return (
-      !isForIndividuals ||
-      knownNames.has(normaliseUnitForMatch(nominee)) ||
-      knownNames.has(normaliseUnitForMatch(correctedTo))
-    );
-  });
-  return nomineeAwards.toSorted((a, b) => b.year - a.year);
+  const ownNames = listAwardeeNames(nominee, awards, names);
+  if (nominee.kind === "collective") return selectCollectiveAwards(awards, [...ownNames, ...names]);
+
+  const personNames = new Set(ownNames.map(normalisePersonName));
+  return awards
+    .filter(({ entry, namesake }) => entry?.nomineeKind !== "collective" && isSamePosition(namesake, nominee.namesake))
+    .filter((past) => personNames.has(normalisePersonName(past.correctedTo ?? past.nominee)))
+    .toSorted(compareNewestFirst);
 }
+
+function selectCollectiveAwards(awards: readonly PastAward[], names: readonly string[]): PastAward[] {
+  const knownNames = new Set(names.map(normaliseUnitForMatch));
+  const collectiveAwards = awards.filter((past) => {
+    const { award, entry } = past;
+    if (entry) return entry.nomineeKind === "collective";
+    const isForIndividuals = isAwardCode(award) && getAward(award).for.includes("individual");
+    return !isForIndividuals || listCollectiveNames(past).some((name) => knownNames.has(normaliseUnitForMatch(name)));
+  });
+  return collectiveAwards.toSorted(compareNewestFirst);
+}
+
+/** A collective's award also goes by the name that was signed, unless that is another team's. */
+function listCollectiveNames({ nominee, correctedTo = nominee, formerNames }: PastAward): string[] {
+  return isAnothersName(nominee, formerNames) ? [correctedTo] : [nominee, correctedTo];
+}
+
+const compareNewestFirst = (a: PastAward, b: PastAward): number => b.year - a.year;
 
 /**
  * Selects the awards that the unit's other people of a person's name hold. A mark is only the unit's claim, so they may
  * be the nominee's own.
  */
-export const selectNamesakeAwards = (
+export function selectNamesakeAwards(
   { kind, name, namesake }: Pick<Candidate, "kind" | "name" | "namesake">,
   awards: readonly PastAward[],
-): PastAward[] =>
-  awards
-    .filter((past) => kind === "individual" && !isSamePosition(past.namesake, namesake))
-    .flatMap((past) => selectNomineeAwards({ kind, name, namesake: past.namesake }, [past], []));
+): PastAward[] {
+  if (kind !== "individual") return [];
+  const otherMarks = new Set(awards.map((past) => past.namesake).filter((mark) => !isSamePosition(mark, namesake)));
+  return [
+    ...new Set([...otherMarks].flatMap((mark) => selectNomineeAwards({ kind, name, namesake: mark }, awards, []))),
+  ];
+}
 
 export const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];
 

@@ -30,6 +30,8 @@ const bookkeepingFields = [
   "correction",
   "amendedLine",
   "renumberedAnswer",
+  // The office may change whose they are.
+  "formerNames",
   // Only repeats an event, with which `verify` compares it.
   "renumbered",
   // Only repeat an event and the ending of another nomination.

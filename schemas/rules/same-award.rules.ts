@@ -6,6 +6,7 @@ import { selectNomineeAwards } from "./award-history.rules.ts";
 import { parseCitation } from "./award-standing.rules.ts";
 import { hasSameNumber } from "./decisions/decision-number.rules.ts";
 import { nameOtherIssuers } from "./decisions/issuers.rules.ts";
+import { listAwardeeNames } from "./former-names.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 
 type AwardRecord = Pick<PastAward, "award" | "citation" | "entry" | "revokedBy" | "year">;
@@ -58,12 +59,14 @@ function citeOnePaper(a: AwardRecord, b: AwardRecord): boolean {
 export const selectOwnAwards: typeof selectNomineeAwards = (nominee, awards, names) => {
   const unitNames = names.map(normaliseUnitForMatch);
   const toTeam = (name: string) => (unitNames.includes(normaliseUnitForMatch(name)) ? "" : normaliseUnitForMatch(name));
+  const teams = listAwardeeNames(nominee, awards, names).map(toTeam);
   return selectNomineeAwards(nominee, awards, names).filter((past) => {
     if (nominee.kind === "individual") return true;
     const [team, other] = [toTeam(nominee.name), toTeam(past.correctedTo ?? past.nominee)];
     const isFlag = isAwardCode(past.award) && getAward(past.award).perCluster;
     return (
-      isSamePosition(past.namesake, nominee.namesake) && (team === other || (isFlag && [team, other].includes("")))
+      isSamePosition(past.namesake, nominee.namesake) &&
+      (teams.includes(other) || (isFlag && [team, other].includes("")))
     );
   });
 };

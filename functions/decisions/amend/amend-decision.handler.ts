@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.ts";
 import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
@@ -37,14 +38,16 @@ import {
 import { amendMessages } from "./amend.messages.ts";
 import { correctName } from "./correct-name.ts";
 import { editMerit } from "./edit-merit.ts";
+import { answerFormerName } from "./former-names.ts";
 import { loadUnitNames } from "./load-unit-names.ts";
+import { loadNameQuestions, type NameQuestions, repeatsAnswers } from "./name-questions.ts";
 import { respellAwardees } from "./respell-awardees.ts";
 import { rewordLine } from "./reword-line.ts";
 import { type AmendmentInput, buildAmendment, isRepeatOf, startAmendment } from "./start-amendment.ts";
 
 type AmendRequest = Pick<
   AuthorisedRequest<{ id: string; act: string }>,
-  "pageContext" | "params" | "method" | "form" | "query"
+  "pageContext" | "params" | "method" | "form" | "query" | "viewer"
 >;
 
 const dependencies = [
@@ -80,14 +83,17 @@ export async function amendDecision(deps: AmendDeps, request: AmendRequest): Pro
   const saved = action === "send" ? await deps.decisions.find(formId) : undefined;
   if (saved) {
     const isRepeat = posted.amendment !== undefined && isRepeatOf(saved, posted.amendment);
-    return isRepeat ? redirectToDraft(formId) : refuseAsChanged(pageContext, view);
+    const hasSameAnswers = repeatsAnswers(target.decision, saved, form);
+    return isRepeat && hasSameAnswers ? redirectToDraft(formId) : refuseAsChanged(pageContext, view);
   }
   if (!isAmendable(target)) return refuseAsChanged(pageContext, view);
 
   if (action === "more" || action === "edit") return htmlReply(pageContext, AmendDecisionPage, view);
   if (!posted.amendment) return htmlReply(pageContext, AmendDecisionPage, { ...view, form: posted.form }, 422);
-  if (action === "preview") return showPreview(deps, pageContext, view, posted.amendment);
-  if (action === "send") return sendToSigner(deps, pageContext, view, posted.amendment);
+
+  const questions = await loadNameQuestions(deps, target.decision, posted.amendment, pageContext.language);
+  if (action === "preview") return showPreview(deps, pageContext, view, posted.amendment, questions.blank);
+  if (action === "send") return sendToSigner(deps, request, view, posted.amendment, questions);
   throw new InvalidInput('Form field "action" must be more, edit, preview or send');
 }
 
@@ -134,19 +140,33 @@ async function showPreview(
   pageContext: PageContext,
   view: AmendView,
   amendment: AmendmentInput,
+  questions: FormState,
 ): Promise<Reply> {
   const built = await buildAmendment(deps, amendment);
   if (built.outcome !== "drafted") return refuseAsChanged(pageContext, view);
-  return htmlReply(pageContext, AmendPreviewPage, { ...view, paper: await composeDraft(deps, built.decision) });
+
+  const paper = await composeDraft(deps, built.decision);
+  return htmlReply(
+    pageContext,
+    AmendPreviewPage,
+    { ...view, paper, questions },
+    questions.errors.length > 0 ? 422 : 200,
+  );
 }
 
 async function sendToSigner(
   deps: AmendDeps,
-  pageContext: PageContext,
+  { pageContext, form: posted, viewer }: AmendRequest,
   view: AmendView,
   amendment: AmendmentInput,
+  questions: NameQuestions,
 ): Promise<Reply> {
-  const outcome = await startAmendment(deps, amendment);
+  const { form, answers } = questions.parse(posted);
+  if (!answers) return showPreview(deps, pageContext, view, amendment, form);
+
+  const answered = { at: deps.clock.now(), by: viewer.person.id };
+  const nameAnswers = answers.map((answer) => ({ ...answer, answered }));
+  const outcome = await startAmendment(deps, { ...amendment, nameAnswers });
   return outcome === "drafted" ? redirectToDraft(amendment.id) : refuseAsChanged(pageContext, view);
 }
 
@@ -213,12 +233,13 @@ async function composeDraft(
 const findProvisionCitation = (act: AmendingAct, day: LocalDate): string | undefined =>
   amendingProvisions.find((provision) => provision.acts.includes(act) && isInForce(provision, day))?.citation;
 
-/** The acts `merit`, `name`, `post` and `spelling` edit a draft; every other act amends an issued decision. */
+/** The acts `merit`, `name`, `post` and `spelling` edit a draft. `former-name` changes no text. */
 function routeByAct(deps: AmendDeps, request: AuthorisedRequest<{ id: string; act: string }>): Promise<Reply> {
   const { act } = request.params;
   if (act === "name") return correctName(deps, request);
   if (act === "post") return rewordLine(deps, request);
   if (act === "spelling") return respellAwardees(deps, request);
+  if (act === "former-name") return answerFormerName(deps, request);
   if (act === "merit") return editMerit(deps, request);
   return amendDecision(deps, request);
 }

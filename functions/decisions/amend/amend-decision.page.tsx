@@ -90,17 +90,21 @@ function ChangeRows({ rows, form, only }: AmendView) {
 }
 
 /** Renders the draft of an amending decision, with buttons to send it to the chairman or edit it. */
-export function AmendPreviewPage(view: AmendView & { readonly paper: DecisionDocument }) {
+export function AmendPreviewPage(
+  view: AmendView & { readonly paper: DecisionDocument; readonly questions: FormState },
+) {
   const { language } = usePageContext();
-  const { act, number, form, formId, paper } = view;
+  const { act, number, form, formId, paper, questions } = view;
   const messages = amendMessages[language];
   return (
     <Layout title={messages.previewTitle}>
+      <FormProblems form={questions} />
       <PageHead title={messages.previewTitle} caption={messages.titles[act](number)} lead={messages.previewLead} />
       <DecisionText paper={paper} />
       <Form form={form} class="confirm" action={getFormPath(view)}>
         <h2>{messages.sendTitle}</h2>
         <p>{messages.consequence}</p>
+        <FormFields form={questions} />
         <input type="hidden" name="decision" value={formId} />
         {[...form.input].map(([name, value]) => (
           <input type="hidden" name={name} value={value} />

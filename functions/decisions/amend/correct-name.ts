@@ -1,7 +1,14 @@
 import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
-import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadAwardsByUnit, loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { findRivals } from "#functions/nominations/eligibility/rivals.ts";
+import { formerNameMessages } from "#functions/nominations/former-names/former-names.messages.ts";
+import {
+  buildNameQuestion,
+  type NameQuestion,
+  nameOwnerFieldIfRenamed,
+  needsAnswer,
+} from "#functions/nominations/former-names/name-question.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm } from "#functions/platform/forms/form.rules.ts";
@@ -13,6 +20,7 @@ import type { AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
+import type { FormerName } from "#schemas/nominations/former-name.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -41,17 +49,26 @@ async function serveNameForm(deps: CorrectDeps, request: AuthorisedRequest<{ id:
   const { typo: texts } = spellingMessages[language];
   const current = getDraftedName(awardee);
   const action = `${routes.decisionAmendment(decision.id, "name")}?nomination=${awardee.nominationId}`;
+  const { nominationId, nominee, nameAnswers } = awardee;
+  const question = buildNameQuestion(nominee, nominationId, await loadUnitAwards(deps, nominee));
+  const savedOwner = nameAnswers?.find(({ name }) => name === nominee.name)?.whose;
+
   return serveForm(request, {
     form: defineForm(language, {
-      name: field.name({ label: texts.label, hint: texts.hint(awardee.nominee.name), maxChars: 200 }),
+      name: field.name({ label: texts.label, hint: texts.hint(nominee.name), maxChars: 200 }),
+      whose: nameOwnerFieldIfRenamed(language, question),
     }),
-    stored: { name: current },
+    stored: { name: current, whose: savedOwner },
     render: (form) => RespellAwardeesPage({ decisionId: decision.id, form, texts, action }),
-    save: async ({ name }) => {
-      if (name === current) return routes.decision(decision.id);
+    save: async ({ name, whose = savedOwner }) => {
+      if (name === current && whose === savedOwner) return routes.decision(decision.id);
 
-      const refusal = await saveName(deps, decision, awardee, name, actorFromSeat(request.seat));
+      const at = deps.clock.now();
+      const answer = whose && { name: nominee.name, whose, answered: { at, by: request.seat.personId } };
+      const correction = { awardee, name, answer, at, by: actorFromSeat(request.seat) };
+      const refusal = await saveName(deps, decision, correction, question);
       if (!refusal) return routes.decision(decision.id);
+      if (refusal === "unanswered") return { errors: { whose: formerNameMessages[language].unchosen(nominee.name) } };
       return { errors: { name: texts.refusals[refusal] }, status: refusal === "closed" ? 409 : 422 };
     },
   });
@@ -62,21 +79,29 @@ function getDraftedName({ nominee, respelled }: Awardee): string {
 }
 
 /** A new spelling of one awardee's name. It may also be the submitted name, which undoes an earlier correction. */
-type Correction = { readonly awardee: Awardee; readonly name: string; readonly at: Instant; readonly by: Actor };
+type Correction = {
+  readonly awardee: Awardee;
+  readonly name: string;
+  /** Whose the submitted name is. */
+  readonly answer: FormerName | undefined;
+  readonly at: Instant;
+  readonly by: Actor;
+};
 
 /** Saves the name, or returns the reason why it is refused. */
-async function saveName(deps: CorrectDeps, decision: Decision, awardee: Awardee, name: string, by: Actor) {
+async function saveName(deps: CorrectDeps, decision: Decision, correction: Correction, question: NameQuestion) {
+  const { awardee, name, answer } = correction;
   const nomination = await deps.nominations.find(awardee.nominationId);
   if (decision.state !== "waiting" || nomination?.state !== "in-stage") return "closed";
   const spellingRefusal = await findSpellingRefusal(deps, awardee, name);
   if (spellingRefusal) return spellingRefusal;
 
-  const correction = { awardee, name, at: deps.clock.now(), by };
   const { rivals, conflicting } = await loadClashes(deps, decision, nomination, correction);
   // Going back to the submitted name is always possible.
   const isNewName = name !== awardee.nominee.name;
   if (isNewName && (rivals.duplicate ?? rivals.namesake)) return "rival";
   if (isNewName && conflicting.length > 0) return "signer";
+  if (!answer && needsAnswer(question, name)) return "unanswered";
 
   await saveCorrection(deps, decision, nomination, correction, rivals.freeClaim);
   return undefined;
@@ -103,10 +128,14 @@ async function loadClashes(deps: CorrectDeps, decision: Decision, nomination: No
 }
 
 /** The other respelled parts of the awardee's line stay. */
-function applyCorrection({ awardee, name, at, by }: Correction): Awardee {
+function applyCorrection({ awardee, name, answer, at, by }: Correction): Awardee {
   const { name: _formerName, ...otherParts } = awardee.respelled?.line ?? {};
   const line = name === awardee.nominee.name ? otherParts : { ...otherParts, name };
-  return { ...awardee, respelled: Object.keys(line).length > 0 ? { at, by, line } : undefined };
+  return {
+    ...awardee,
+    respelled: Object.keys(line).length > 0 ? { at, by, line } : undefined,
+    nameAnswers: answer && "name" in line ? [answer] : undefined,
+  };
 }
 
 /** Saves the name in the draft and in the nomination, where it survives a redraft, and tells the unit. */
@@ -119,9 +148,10 @@ async function saveCorrection(
 ): Promise<void> {
   const { awardee, name, at, by } = correction;
   const formerName = getDraftedName(awardee);
-  const mails = await buildMailsForOfficers(deps, before, (facts) =>
-    nameCorrectedMail(facts, decision, formerName, name),
-  );
+  const mails =
+    name === formerName
+      ? []
+      : await buildMailsForOfficers(deps, before, (facts) => nameCorrectedMail(facts, decision, formerName, name));
 
   const awardees = decision.awardees.map((listed) => (listed === awardee ? applyCorrection(correction) : listed));
   const correctedName = name === awardee.nominee.name ? undefined : name;

@@ -1,15 +1,19 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Decision, AwardeeLineChange } from "#schemas/decision.ts";
+import type { Awardee, Decision, AwardeeLineChange } from "#schemas/decision.ts";
 import type { AmendedRow } from "#schemas/documents/amended-row.ts";
+import type { FormerName } from "#schemas/nominations/former-name.ts";
 import type { AmendingAct } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { type CurrentAwardeeLine, currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { withAnswer } from "#schemas/rules/former-names.rules.ts";
 import { dueOfWait } from "#schemas/values/working-days.ts";
 import { unrevokedAwardees, type AmendmentObstacle, findAmendmentObstacle } from "../archive/legal-status.rules.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { signatureTimeoutSeconds } from "../record/signature-timeout.rules.ts";
+
+export type NameAnswer = FormerName & { readonly nominationId: Id };
 
 /** A request to correct, change or revoke an issued decision. */
 export type AmendmentInput = {
@@ -20,6 +24,8 @@ export type AmendmentInput = {
   /** Nominations whose award is revoked. For other acts they are derived from `changes`. */
   readonly nominationIds: readonly Id[];
   readonly changes: readonly Omit<AwardeeLineChange, "from">[];
+  /** About the names that `changes` replace. An answer has no effect before the amendment is published. */
+  readonly nameAnswers?: readonly NameAnswer[];
   readonly reason: string;
   readonly basis: string;
   readonly askedBy: string;
@@ -55,10 +61,18 @@ function saveAmendment(
     const built = await buildAmendment(deps, input);
     if (built.outcome !== "drafted") return built.outcome;
 
-    const original: Decision = { ...built.original, pending: input.id };
+    const awardees = built.original.awardees.map((awardee) => withNameAnswer(awardee, input));
+    const original: Decision = { ...built.original, awardees, pending: input.id };
     await deps.decisions.saveMany([original, built.decision]);
     return "drafted";
   });
+}
+
+function withNameAnswer(awardee: Awardee, { nameAnswers = [] }: AmendmentInput): Awardee {
+  const given = nameAnswers.find(({ nominationId }) => nominationId === awardee.nominationId);
+  if (!given) return awardee;
+  const { nominationId: _nominationId, ...answer } = given;
+  return { ...awardee, nameAnswers: withAnswer(awardee.nameAnswers, answer) };
 }
 
 /** The same id does not prove a repeat: the sender can go back in the browser and change the form. */

@@ -3,7 +3,8 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { findAmendedLine, findCorrection } from "#schemas/rules/decisions/corrected-names.rules.ts";
 import { compareDecisionNumbers, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { type NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { listFormerNames, type NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { formerNamesIfAny } from "#schemas/rules/former-names.rules.ts";
 
 /** The legal status of an issued decision after any amendments and revocations. */
 export type DecisionLegalStatus = "in-force" | "amended" | "partly-revoked" | "revoked";
@@ -65,8 +66,12 @@ export function withAmendment(original: NumberedDecision, entry: AmendmentSummar
   return { ...original, amendedBy: [...others, entry].sort(compareOldestFirst) };
 }
 
-/** Copies to a dossier what the amendments of its decision have made of its award. A revocation is final. */
-export function withAmendedAward(nomination: Nomination, original: Decision): Nomination {
+/** Copies to a dossier what the corrections of its decision have made of its award. A revocation is final. */
+export function withAmendedAward(before: Nomination, original: Decision): Nomination {
+  const { formerNames: _formerNames, ...kept } = before;
+  const awardee = original.awardees.find(({ nominationId }) => nominationId === before.id);
+  const nomination = { ...kept, ...formerNamesIfAny(awardee && listFormerNames(original, awardee)) };
+
   const amendments = (original.amendedBy ?? []).filter(({ nominationIds }) => nominationIds.includes(nomination.id));
   const last = amendments.find(({ act }) => act === "revoke") ?? amendments.at(-1);
   if (!last) return nomination;

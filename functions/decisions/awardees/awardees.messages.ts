@@ -16,6 +16,8 @@ export const awardeeMessages = defineMessages({
     heading: (number: string, date: string, award: string) => `Quyết định số ${number} ngày ${date}: ${award}`,
     revoked: (count: number) => `Không ghi ${count} trường hợp đã bị thu hồi khen thưởng.`,
     amendedRows: (rows: string, citation: string) => `STT ${rows}: ${citation}.`,
+    openName: (row: number, name: string, number: string) =>
+      `STT ${row}: số tiền có thể thay đổi. Trước khi chi, Ban Tổ chức cán bộ cần trả lời trên trang của Quyết định số ${number}: tên cũ “${name}” là của ai?`,
     total: "Tổng tiền thưởng",
     amount: (dong: number) => `${dong.toLocaleString("vi-VN")} đồng`,
     remark: "Ghi chú",
@@ -32,6 +34,8 @@ export const awardeeMessages = defineMessages({
     heading: (number, date, award) => `Decision ${number} of ${date}: ${award}`,
     revoked: (count) => `Revoked awards, which are left out: ${count}.`,
     amendedRows: (rows, citation) => `No. ${rows}: ${citation}.`,
+    openName: (row, name, number) =>
+      `No. ${row}: the sum may change. Before it is paid, the desk must say on the page of decision ${number} whose the old name “${name}” is.`,
     total: "Total prize money",
     amount: (dong) => `${dong.toLocaleString("en-GB")} đồng`,
     remark: "Note",

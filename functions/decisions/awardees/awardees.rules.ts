@@ -7,6 +7,7 @@ import type { Sheet } from "#schemas/documents/workbook.ts";
 import { catalogueRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Id, Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
+import { parseCitation } from "#schemas/rules/award-standing.rules.ts";
 import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import type { NumberedDecision } from "#schemas/rules/decisions/issued-award.rules.ts";
@@ -15,6 +16,7 @@ import { sum } from "#schemas/values/sum.ts";
 import { decisionLabel } from "../document/decision-names.rules.ts";
 import { awardeeMessages } from "./awardees.messages.ts";
 import { findPrizeDong, type PrizeDeduction, type PrizeDeductions } from "./prize-deductions.rules.ts";
+import type { OpenName } from "./title-histories.rules.ts";
 
 /** Whether a decision is issued and grants awards, so that it has certificates and prizes. */
 export const grantsAwards = (decision: Decision): decision is NumberedDecision =>
@@ -96,6 +98,19 @@ function citeAmendments({ amendedBy = [] }: Decision, listed: readonly ListedLin
   });
 }
 
+function askAboutNames(
+  { number }: NumberedDecision,
+  listed: readonly ListedLine[],
+  openNames: ReadonlyMap<Id, readonly OpenName[]>,
+  language: Language,
+): string[] {
+  return listed.flatMap(({ nominationId, position }) =>
+    (openNames.get(nominationId) ?? []).map(({ name, citation = formatDecisionNumber(number) }) =>
+      awardeeMessages[language].openName(position, name, parseCitation(citation).number),
+    ),
+  );
+}
+
 /** Lists a decision's awardees, or `only` some, with corrections applied and without revoked awards. */
 export function buildAwardeeSheet(
   decision: NumberedDecision,
@@ -103,6 +118,7 @@ export function buildAwardeeSheet(
   only: readonly Id[] | undefined,
   deductions: PrizeDeductions,
   language: Language,
+  openNames: ReadonlyMap<Id, readonly OpenName[]> = new Map(),
 ): Sheet {
   const messages = awardeeMessages[language];
   const registeredPlaces = new Map(organisations.map(({ id, place }) => [id, place]));
@@ -132,6 +148,7 @@ export function buildAwardeeSheet(
       ...(decision.legalTerms?.paysHighestTitleOnly ? [prizeMessages[language].highestTitleOnly] : []),
       ...(inForce.length < listed.length ? [messages.revoked(listed.length - inForce.length)] : []),
       ...citeAmendments(decision, inForce, language),
+      ...askAboutNames(decision, inForce, openNames, language),
     ],
     columns: hasDeduction ? [...messages.columns, messages.remark] : messages.columns,
     rows: inForce.map(({ awardee, line, position }) => {

@@ -3,9 +3,6 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Id } from "#schemas/primitives.ts";
-import type { PastAward } from "#schemas/registry/registry.ts";
-import { lineageNames, organisationLineage, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
-import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { grantsAwards, statesPrize } from "./awardees.rules.ts";
 import {
@@ -15,6 +12,13 @@ import {
   listRivalTitles,
   type PrizeDeductions,
 } from "./prize-deductions.rules.ts";
+import {
+  mapOpenNames,
+  mapTitleHistories,
+  type OpenName,
+  selectYearTitles,
+  type YearTitles,
+} from "./title-histories.rules.ts";
 
 type DeductionDeps = Pick<Deps, "decisions" | "registry">;
 
@@ -61,7 +65,7 @@ export async function loadPrizeDeductions(
 ): Promise<PrizeDeductions> {
   if (!mayDeduct(decision)) return new Map();
 
-  const histories = await loadHistories(deps, decision, awardees);
+  const histories = mapTitleHistories(decision, await loadYearTitles(deps, decision, awardees));
   const rivalIdsOf = ({ nominationId }: Awardee) => listRivalDecisionIds(decision, histories.get(nominationId) ?? []);
   const found = await mapInBatches([...new Set(awardees.flatMap(rivalIdsOf))], (id) => deps.decisions.find(id));
   const rivals = found.flatMap((rival) => (rival && grantsAwards(rival) ? rival : []));
@@ -75,26 +79,24 @@ export async function loadPrizeDeductions(
   );
 }
 
-/** Loads each awardee's awards by nomination id. They include at least her titles of the decision's year. */
-async function loadHistories(
+/** Loads the names that the desk must explain before these awardees' prizes are certain, by nomination id. */
+export async function loadOpenNames(
   deps: DeductionDeps,
   decision: Decision,
   awardees: readonly Awardee[],
-): Promise<ReadonlyMap<Id, readonly PastAward[]>> {
+): Promise<ReadonlyMap<Id, readonly OpenName[]>> {
+  return mayDeduct(decision) ? mapOpenNames(decision, await loadYearTitles(deps, decision, awardees)) : new Map();
+}
+
+async function loadYearTitles(
+  deps: DeductionDeps,
+  decision: Decision,
+  awardees: readonly Awardee[],
+): Promise<YearTitles> {
   const units = await loadLineages(deps, listUnitIds(awardees));
   const rows =
     units.size <= maxUnitHistories
       ? await mapInBatches([...units.keys()], (id) => deps.registry.listPastAwards(id))
       : await mapInBatches(listRivalTitles(awardees), (title) => deps.decisions.listRowsOfAward(decision.year, title));
-  const rowsByUnit = Map.groupBy(rows.flat(), ({ organisationId }) => organisationId);
-
-  const names = new Map(currentAwardeeLines(decision, []).map(({ nominationId, line }) => [nominationId, line.name]));
-  return new Map(
-    awardees.map(({ nominationId, nominee }) => {
-      const lineage = organisationLineage(nominee.organisationId, units);
-      const awards = lineage.flatMap(({ id }) => rowsByUnit.get(id) ?? []);
-      const name = names.get(nominationId) ?? nominee.name;
-      return [nominationId, selectNomineeHistory({ ...nominee, name }, awards, lineageNames(lineage))];
-    }),
-  );
+  return { units, rows: selectYearTitles(decision, rows.flat()) };
 }

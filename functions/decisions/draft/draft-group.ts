@@ -68,10 +68,11 @@ async function claimAwardees(
   ]);
   return awardees.map((awardee) => {
     const earlier = edited.find(({ nominationId }) => nominationId === awardee.nominationId);
-    const { merit = "", meritEdit, respelled, reworded } = earlier ?? {};
+    const { merit = "", meritEdit, respelled, nameAnswers, reworded } = earlier ?? {};
     return {
       ...(meritEdit ? { ...withMerit(awardee, merit), meritEdit } : awardee),
       ...(respelled && { respelled }),
+      ...(nameAnswers && { nameAnswers }),
       ...(reworded && { reworded }),
     };
   });

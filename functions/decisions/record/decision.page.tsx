@@ -1,3 +1,8 @@
+import {
+  FormerNameList,
+  type ListedFormerName,
+  OpenNamesNotice,
+} from "#functions/nominations/former-names/former-names.page.tsx";
 import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
 import type { Interruption } from "#functions/nominations/turn/interruption.rules.ts";
@@ -58,6 +63,7 @@ type DecisionView = {
   readonly lacksPrize: boolean;
   readonly salary: BaseSalary | undefined;
   readonly deductions: PrizeDeductions | undefined;
+  readonly formerNames: readonly ListedFormerName[];
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
   readonly replacement?: ReplacementProgress | undefined;
@@ -122,6 +128,7 @@ export function DecisionPage(view: DecisionView) {
         </Notice>
       )}
       <UndeliveredMailNotices decision={decision} unreached={view.unreached} />
+      <OpenNamesNotice names={view.formerNames} />
       {view.lacksPrize && <UnconfirmedPrizeNotice />}
       {view.listed.length === 0 && <CorrectedNamesNotice decision={decision} />}
       <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
@@ -209,6 +216,7 @@ function IssuedDecision(view: DecisionView) {
           allianceIds={allianceIds}
           followedBy={view.followedBy}
         />
+        <FormerNameList names={view.formerNames} />
         <DecisionHistory decision={decision} replacement={replacement} />
         <AmendingActions decision={decision} />
       </div>

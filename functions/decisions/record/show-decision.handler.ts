@@ -14,6 +14,7 @@ import type { SeatHolder } from "#schemas/registry/registry.ts";
 import { findHeldSince } from "#schemas/rules/deadline.rules.ts";
 import { withOnlyAwardees } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { loadFormerNames } from "../amend/former-names.ts";
 import { decisionLegalStatus, isMiniatureFaithful } from "../archive/legal-status.rules.ts";
 import { loadDeductionsWithinBudget } from "../awardees/load-prize-deductions.ts";
 import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
@@ -89,6 +90,7 @@ export async function showDecision(
     ...unconfirmedLaw,
     salary: await loadPrizeSalary(deps, current),
     deductions: await loadDeductionsWithinBudget(deps, current),
+    formerNames: await loadFormerNames(deps, decision),
     listed,
     certificateExpiresAt,
     replacement: decision.signedCopy && (await deps.decisions.findReplacement(decision.id)),

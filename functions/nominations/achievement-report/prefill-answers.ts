@@ -2,7 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
-import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
+import { selectEnteredHistory, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { formatPastAwards } from "../eligibility/new-nomination.rules.ts";
 import { loadUnitAwards } from "../eligibility/past-awards.ts";
 import { listOwnedPastLists } from "../list/own-nominations.ts";
@@ -29,7 +29,8 @@ export async function loadRegistryAwardLines(
     earlierAwards.listByOrganisation(nominee.organisationId),
   ]);
   const open = entries.filter(isUnconfirmedAward);
-  const toOwnLines = (list: typeof open) => toLines(selectNomineeHistory(nominee, list.map(toPastAward), names));
+  const toOwnLines = (list: typeof open) =>
+    toLines(selectEnteredHistory(nominee, list.map(toPastAward), { awards, names }));
   return {
     confirmed: toLines(selectNomineeHistory(nominee, awards, names)),
     entered: toOwnLines(open.filter(({ source }) => !source)),

@@ -8,6 +8,7 @@ import {
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import {
+  selectEnteredHistory,
   selectNomineeHistory,
   organisationLineage,
   lineageNames,
@@ -39,7 +40,7 @@ export async function attachPastAwards(
     const { awards = [], names = [] } = units.get(candidate.organisationId) ?? {};
     const history = selectNomineeHistory(candidate, awards, names);
     const ofUnit = waiting.filter(({ organisationId }) => organisationId === candidate.organisationId);
-    const entered = selectNomineeHistory(candidate, ofUnit.map(toPastAward), names);
+    const entered = selectEnteredHistory(candidate, ofUnit.map(toPastAward), { awards, names });
     const typed = listDeclaredAwards(texts.get(candidate.nominationId) ?? "", entered);
     const text = [...typed, formatPastAwards(entered)].join("\n").trim();
     return {

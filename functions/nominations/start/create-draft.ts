@@ -9,7 +9,8 @@ import { isUnconfirmedAward, toPastAward } from "#schemas/earlier-awards/earlier
 import type { Nomination, NominationSummary, Nominee } from "#schemas/nominations/nomination.ts";
 import type { Digest, Id, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole, Season } from "#schemas/registry/registry.ts";
-import { selectNomineeAwards, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
+import { listClaimants } from "#schemas/rules/award-claims.rules.ts";
+import { selectEnteredHistory, selectNomineeAwards, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { isSameNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { isSameName } from "#schemas/values/normalise-text.ts";
@@ -185,7 +186,7 @@ function listCompetingAwards(
   seasonNominations: readonly NominationSummary[],
 ): AwardCode[] {
   const submitted = seasonNominations
-    .filter((other) => other.state !== "draft" && isSameNominee(other.nominee, nominee))
+    .filter((other) => other.state !== "draft" && listClaimants(other).some((one) => isSameNominee(one, nominee)))
     .map((other) => other.award);
 
   const isPersonGuessed = nominee.kind === "individual" && answers.whichPerson === undefined;
@@ -196,7 +197,10 @@ function listCompetingAwards(
 /** The draft's text also lists the earlier awards that were entered and that nobody has confirmed yet. */
 function formatEarlierAwards(nominee: IdentifiedNominee, { awards, names, enteredAwards }: UnitRecords): string {
   const confirmed = selectNomineeHistory(nominee, awards, names);
-  const unconfirmed = selectNomineeHistory(nominee, enteredAwards.filter(isUnconfirmedAward).map(toPastAward), names);
+  const unconfirmed = selectEnteredHistory(nominee, enteredAwards.filter(isUnconfirmedAward).map(toPastAward), {
+    awards,
+    names,
+  });
   return formatPastAwards([...confirmed, ...unconfirmed]);
 }
 

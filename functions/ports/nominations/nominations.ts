@@ -15,7 +15,7 @@ import type { ReturnedPapers } from "#schemas/nominations/returned-paper.ts";
 import type { OpenCount, StageRecord } from "#schemas/nominations/stage.ts";
 import type { WaitingSubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id, Instant, LocalDate } from "#schemas/primitives.ts";
-import type { Organisation, Seat } from "#schemas/registry/registry.ts";
+import type { Organisation, PastAward, Seat } from "#schemas/registry/registry.ts";
 import type { OpenScope } from "#schemas/rules/provincial.rules.ts";
 import type { PossibleRival } from "#schemas/votes/early-vote.ts";
 import type { QueuedReview } from "#schemas/work/queued-review.ts";
@@ -46,6 +46,8 @@ export type NominationChange = {
   readonly listedIn?: Pick<Decision, "id" | "version"> | undefined;
   /** A decision that changes together with the nomination. Its version is an optimistic lock. */
   readonly decision?: Decision | undefined;
+  /** Its award, whose stored row takes these `formerNames`. */
+  readonly renamedAward?: PastAward | undefined;
   readonly exclusive?: NominationClaim | undefined;
   /**
    * The owner as it was read for a first submission. The write throws `StaleWrite` if its end date has changed, and

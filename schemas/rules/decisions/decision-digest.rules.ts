@@ -20,5 +20,10 @@ const fieldsExcludedFromDigest = [
 /** Returns a digest of the content of a published or cancelled decision; undefined in any other state. */
 export const endedDecisionDigest = (decision: Decision, sha256: (text: string) => string): string | undefined =>
   decision.state === "published" || decision.state === "cancelled"
-    ? digestWithout(Decision.parse(decision), fieldsExcludedFromDigest, sha256)
+    ? digestWithout(withoutNameAnswers(Decision.parse(decision)), fieldsExcludedFromDigest, sha256)
     : undefined;
+
+/** The desk may change them after publication. */
+function withoutNameAnswers(decision: Decision): Decision {
+  return { ...decision, awardees: decision.awardees.map(({ nameAnswers: _nameAnswers, ...awardee }) => awardee) };
+}

@@ -337,7 +337,13 @@ describe("one award", () => {
   });
 
   it("is corrected without choosing a name", async () => {
-    await send("correct", an, { action: "send", "part-0": "name", "to-0": "Lê Văn Ân", "to-1": "" });
+    await send("correct", an, {
+      action: "send",
+      "part-0": "name",
+      "to-0": "Lê Văn Ân",
+      "to-1": "",
+      [`whose-${an}`]: "own",
+    });
     expect((await deps.getDecision(anId("d", 80))).amends?.changes).toMatchObject([
       { nominationId: an, to: "Lê Văn Ân" },
     ]);

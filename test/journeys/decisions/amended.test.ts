@@ -65,7 +65,7 @@ const amend = async (act: string, values: Readonly<Record<string, string | strin
     action: "preview",
   });
   expect(draft.text).toContain("Chưa có gì được gửi đi");
-  const sent = await desk.send(draft, isAmendForm, { action: "send" });
+  const sent = await desk.send(draft, isAmendForm, { action: "send", [`whose-${tuoi.id}`]: "own" });
   expect(sent.url).toContain("said=drafted");
   await season.settled();
   await signByMail(season.url, demoUsers.chairman, act === "revoke" ? "Thu hồi" : "Đính chính");

@@ -12,9 +12,11 @@ export async function draftCorrection(
   const path = `${decisionPath}/amend/correct`;
   const isForm = ({ action }: { action: string }) => action.endsWith(path);
   const form = await desk.open(path);
+  const nominationId = /value="(n-\w+)"/u.exec(form.html)![1]!;
   const drafted = await desk.send(form, isForm, {
     action: "send",
-    "nominee-0": /value="(n-\w+)"/u.exec(form.html)![1]!,
+    "nominee-0": nominationId,
+    [`whose-${nominationId}`]: "own",
     "part-0": "name",
     "to-0": name,
     reason: `Tên đúng là ${name}`,

@@ -73,7 +73,10 @@ export async function approveNominee(host: Host, person: string, correctedName?:
     await host.settled();
     const { links } = await (await signedInBrowser(host.url, demoUsers.desk)).open("/decisions?season=dot-xuat-2022");
     const draft = new URL(links.find(({ href }) => href.includes("/decisions/d-"))!.href).pathname;
-    await submit(host.url, demoUsers.desk, `${draft}/amend/name?nomination=${id}`, { name: correctedName });
+    await submit(host.url, demoUsers.desk, `${draft}/amend/name?nomination=${id}`, {
+      name: correctedName,
+      whose: "own",
+    });
   }
   const path = await approve(host, demoUsers.chairman, demoUsers.desk);
   return { nominationId: id, ...officeFor(host, path) };

@@ -134,7 +134,7 @@ describe("forms that are sent twice, in order", { shuffle: false }, () => {
       askedBy: "Liên minh HTX tỉnh Gia Lai",
       action: "preview",
     });
-    await sendTwice(desk, preview, { action: "send" });
+    await sendTwice(desk, preview, { action: "send", [`whose-${nominee.id}`]: "own" });
   });
 
   it("takes the fields of an upload form that are sent again without the file", async () => {

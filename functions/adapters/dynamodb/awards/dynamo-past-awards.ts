@@ -12,6 +12,7 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { keys } from "../keys.ts";
 import { buildAwardKey, buildPastAwardWrite } from "../registry/registry-writes.ts";
 import { buildAwardSumWrite } from "../report-sums.ts";
+import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 
 /** A damaged entry must fail to parse, not pass for a past award, so those have no `state`. */
@@ -62,6 +63,19 @@ export function createPastAwardMethods(table: WorkTable): Pick<Registry, "listPa
       for (const batch of splitIntoBatches(uniqueAwards, batchSize)) await retryOnConflict(() => recordBatch(batch));
     },
   };
+}
+
+/** Sets only that attribute, because rewriting a decided row could undo a simultaneous revocation. */
+export async function buildFormerNameWrites(table: WorkTable, award: PastAward): Promise<TableWrite[]> {
+  const { citation, formerNames = [] } = award;
+  // The first key may hold the same nominee's award of another decision.
+  const candidates = await table.getMany(PastAward, [
+    buildAwardKey(award),
+    buildAwardKey({ ...award, isRepeat: true }),
+  ]);
+  return candidates
+    .filter((row) => row.decidedHere === true && row.citation === citation)
+    .map((row) => ({ at: buildAwardKey(row), set: { formerNames }, when: "present" }));
 }
 
 /** A registry file may describe this system's own award, with a citation in its own words or none. */

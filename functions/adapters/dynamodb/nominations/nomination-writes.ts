@@ -8,6 +8,7 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { summariseHistory } from "#schemas/rules/history-summary.rules.ts";
 import { hashNominationRecords } from "#schemas/rules/record-hashes.rules.ts";
 import { chainEvents } from "#schemas/values/audit-chain.ts";
+import { buildFormerNameWrites } from "../awards/dynamo-past-awards.ts";
 import { buildAppraisalKeys, buildOpenReviewMark } from "../desk/task-keys.ts";
 import { buildChangeFeedKeys } from "../dynamo-changes.ts";
 import { buildDecisionWrites } from "../dynamo-decisions.ts";
@@ -62,6 +63,7 @@ export async function prepareNominationSave(
     ...(await loadOpenQuestionWrites(table, change)),
     ...(change.requestCount ? [buildRequestCountWrite(change.requestCount)] : []),
     ...(change.decision ? buildDecisionWrites(change.decision) : []),
+    ...(change.renamedAward ? await buildFormerNameWrites(table, change.renamedAward) : []),
     ...(listedIn ? [buildDecisionVersionBump(listedIn)] : []),
     ...(change.beforeVote ? [buildOpeningsBump(saved, change.beforeVote)] : []),
     ...buildHistoryWrites(saved, chained),

@@ -57,7 +57,11 @@ afterAll(() => deps.close());
 
 async function correct(name: string, viewer = signedInAs("desk")) {
   const query = new URLSearchParams({ nomination: nomination.id });
-  const request = aSignedInRequest(viewer, { method: "POST", form: new URLSearchParams({ name }), query });
+  const request = aSignedInRequest(viewer, {
+    method: "POST",
+    form: new URLSearchParams({ name, whose: "another" }),
+    query,
+  });
   return parsePage(await correctName(deps, { ...request, params: { id } }));
 }
 
@@ -71,7 +75,7 @@ const isTaken = async (name: string) =>
 
 it("corrects the dossier and the draft together, even if its request dies", async () => {
   const query = new URLSearchParams({ nomination: nomination.id });
-  const form = new URLSearchParams({ name: right });
+  const form = new URLSearchParams({ name: right, whose: "own" });
   const request = aSignedInRequest(signedInAs("desk"), { method: "POST", form, query, params: { id } });
   await cutOff(deps, "nominations.save", (dying) => correctName(dying, request));
   expect([(await deps.nominations.find(nomination.id))?.correctedName, await printedName()]).toEqual([right, right]);

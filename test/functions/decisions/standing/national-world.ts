@@ -76,7 +76,10 @@ export async function createNationalWorld() {
       askedBy: "Ban Tổ chức cán bộ",
     });
     const ids = rows.map(getAwardeeId);
-    for (const nominationId of ids) form.append("who", nominationId);
+    for (const nominationId of ids) {
+      form.append("who", nominationId);
+      form.set(`whose-${nominationId}`, "own");
+    }
     const changeRows = ids.flatMap((nominee) => Object.entries(changes).map(([part, to]) => ({ nominee, part, to })));
     for (const [index, fields] of changeRows.entries())
       for (const [name, value] of Object.entries(fields)) form.set(`${name}-${index}`, value);

@@ -1,0 +1,93 @@
+import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
+import type { ListedFormerName } from "#functions/nominations/former-names/former-names.page.tsx";
+import { serveNameQuestion } from "#functions/nominations/former-names/serve-name-question.ts";
+import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import type { Reply } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
+import type { FormerName } from "#schemas/nominations/former-name.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { lineageNames, organisationLineage } from "#schemas/rules/award-history.rules.ts";
+import {
+  buildDecidedRow,
+  getPresentName,
+  listFormerNames,
+  type NumberedDecision,
+} from "#schemas/rules/decisions/issued-award.rules.ts";
+import { mayBeAnothersName, withAnswer } from "#schemas/rules/former-names.rules.ts";
+import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
+import { grantsAwards } from "../awardees/awardees.rules.ts";
+import { loadDecision } from "../record/find-decision.ts";
+import { findAwardee } from "./edit-merit.ts";
+
+type NameDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "registry">;
+
+/** Loads the former names of a published decision's awardees. An amendment shows those of its original. */
+export async function loadFormerNames(
+  deps: Pick<Deps, "decisions" | "registry">,
+  decision: Decision,
+  shown: readonly Awardee[] = decision.awardees,
+): Promise<ListedFormerName[]> {
+  if (decision.state !== "published") return [];
+  const original = decision.amends ? await loadDecision(deps, decision.amends.decisionId) : decision;
+  const shownIds = new Set(shown.map(({ nominationId }) => nominationId));
+  const renamed = original.awardees.filter(
+    (awardee) => shownIds.has(awardee.nominationId) && listFormerNames(original, awardee).length > 0,
+  );
+
+  const collectives = renamed.map(({ nominee }) => nominee).filter(({ kind }) => kind === "collective");
+  const units = await loadLineages(deps, [...new Set(collectives.map(({ organisationId }) => organisationId))]);
+  return renamed.flatMap((awardee) => {
+    const { nominationId: nomination, nominee } = awardee;
+    const presentName = getPresentName(original, awardee);
+    const unitNames = lineageNames(organisationLineage(nominee.organisationId, units));
+    return listFormerNames(original, awardee)
+      .filter(({ name }) => mayBeAnothersName({ kind: nominee.kind, name: presentName }, name, unitNames))
+      .map((former) => {
+        const query = new URLSearchParams({ nomination, former: former.name }).toString();
+        return { ...former, presentName, href: `${routes.decisionAmendment(original.id, "former-name")}?${query}` };
+      });
+  });
+}
+
+/** Lets the desk say whose one former name of an awardee is. */
+export function answerFormerName(deps: NameDeps, request: SignedInRequest<{ id: string }>): Promise<Reply> {
+  const { params, query, viewer } = request;
+  return retryOnConflict(async () => {
+    const decision = await loadDecision(deps, params.id);
+    const awardee = findAwardee(decision, query.get("nomination"));
+    const { nominationId: id, nominee } = awardee;
+    const former = (await loadFormerNames(deps, decision, [awardee])).find(({ name }) => name === query.get("former"));
+    const nomination = await deps.nominations.find(id);
+    if (!former || !nomination || !grantsAwards(decision))
+      throw new NotFound(`The URL names no former name of awardee ${id}`);
+    if (isOwnDeskCase(nomination, await loadJudge(deps, viewer)))
+      throw new Forbidden(`Nomination ${id} is the viewer's own case`);
+
+    const save = (answer: FormerName) => saveAnswer(deps, decision, awardee, nomination, answer);
+    return serveNameQuestion(deps, request, { id, nominee, former, backPath: routes.decision(decision.id), save });
+  });
+}
+
+async function saveAnswer(
+  deps: NameDeps,
+  before: NumberedDecision,
+  awardee: Awardee,
+  nomination: Nomination,
+  answer: FormerName,
+): Promise<void> {
+  const answered = { ...awardee, nameAnswers: withAnswer(awardee.nameAnswers, answer) };
+  const decision = { ...before, awardees: before.awardees.map((one) => (one === awardee ? answered : one)) };
+  await saveEdit(deps, {
+    before: nomination,
+    after: { ...nomination, formerNames: listFormerNames(decision, answered) },
+    events: [],
+    decision,
+    renamedAward: buildDecidedRow(decision, answered),
+  });
+}

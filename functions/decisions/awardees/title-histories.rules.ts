@@ -1,0 +1,89 @@
+import type { Decision } from "#schemas/decision.ts";
+import type { Id } from "#schemas/primitives.ts";
+import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
+import { lineageNames, organisationLineage, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
+import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
+import { listFormerNames } from "#schemas/rules/decisions/issued-award.rules.ts";
+import { mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
+import { isTitleOfOneYear } from "./prize-deductions.rules.ts";
+
+/** The titles of a decision's year in its awardees' units, with those units and their predecessors. */
+export type YearTitles = {
+  readonly rows: readonly PastAward[];
+  readonly units: ReadonlyMap<string, Organisation>;
+};
+
+/** A former name of which the desk has yet to say whose it is. `citation` is absent on the list's own decision. */
+export type OpenName = { readonly name: string; readonly citation: string | undefined };
+
+/**
+ * Keeps only what both ways of reading give, so that a long list pays as a short one does. The decision's own rows are
+ * built from it, because a draft has none and the index may lag.
+ */
+export function selectYearTitles(decision: Decision, stored: readonly PastAward[]): PastAward[] {
+  const { id, award, year, awardees } = decision;
+  const others = stored.filter(
+    (past) => past.year === year && isTitleOfOneYear(past.award) && past.dossier && past.dossier.decisionId !== id,
+  );
+  const names = new Map(currentAwardeeLines(decision, []).map(({ nominationId, line }) => [nominationId, line.name]));
+  const own = awardees.map((awardee): PastAward => {
+    const { nominationId, nominee, province } = awardee;
+    return {
+      organisationId: nominee.organisationId,
+      award,
+      year,
+      nominee: names.get(nominationId) ?? nominee.name,
+      namesake: nominee.namesake,
+      formerNames: listFormerNames(decision, awardee),
+      decidedHere: true,
+      dossier: { id: nominationId, kind: nominee.kind, province, decisionId: id },
+    };
+  });
+  return [...others, ...own];
+}
+
+/** Gives each awardee's titles of the year, under all her names, by nomination id. */
+export function mapTitleHistories(decision: Decision, { rows, units }: YearTitles): ReadonlyMap<Id, PastAward[]> {
+  const rowsByUnit = Map.groupBy(rows, ({ organisationId }) => organisationId);
+  const rowsByDossier = new Map(rows.map((row) => [row.dossier?.id, row]));
+  return new Map(
+    decision.awardees.map(({ nominationId, nominee }) => {
+      const lineage = organisationLineage(nominee.organisationId, units);
+      const awards = lineage.flatMap(({ id }) => rowsByUnit.get(id) ?? []);
+      const { nominee: printed = nominee.name, formerNames = [] } = rowsByDossier.get(nominationId) ?? {};
+
+      // The wording rules may print a name in another way than an older decision did.
+      const names = formerNames.every(({ whose }) => whose === "own") ? [printed, nominee.name] : [printed];
+      const titles = [...new Set(names)].flatMap((name) =>
+        selectNomineeHistory({ ...nominee, name }, awards, lineageNames(lineage)),
+      );
+      return [nominationId, [...new Set(titles)]];
+    }),
+  );
+}
+
+/** Lists the unanswered names on which each awardee's prize may depend, by nomination id. */
+export function mapOpenNames(decision: Decision, titles: YearTitles): ReadonlyMap<Id, OpenName[]> {
+  const storedRows = new Map(titles.rows.map((row) => [assumeOwnNames(row), row]));
+  const histories = mapTitleHistories(decision, { ...titles, rows: [...storedRows.keys()] });
+  return new Map(
+    [...histories].map(([nominationId, history]) => [
+      nominationId,
+      history.flatMap((assumed) => listOpenNames(storedRows.get(assumed) ?? assumed, titles.units)),
+    ]),
+  );
+}
+
+function assumeOwnNames(row: PastAward): PastAward {
+  return { ...row, formerNames: row.formerNames?.map(({ name, whose = "own" }) => ({ name, whose })) };
+}
+
+function listOpenNames(row: PastAward, units: YearTitles["units"]): OpenName[] {
+  const { organisationId, nominee, correctedTo = nominee, formerNames = [], dossier, citation } = row;
+  if (!dossier) return [];
+  const unitNames = lineageNames(organisationLineage(organisationId, units));
+  return formerNames
+    .filter(({ whose }) => whose === undefined)
+    .filter(({ name }) => mayBeAnothersName({ kind: dossier.kind, name: correctedTo }, name, unitNames))
+    .map(({ name }) => ({ name, citation }));
+}

@@ -1,0 +1,64 @@
+import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+
+export const formerNameMessages = defineMessages({
+  vi: {
+    title: "Tên trước khi sửa",
+    lead: "Câu trả lời quyết định khen thưởng nào được tính chung khi xét điều kiện và tính tiền thưởng. Văn bản đã ký không thay đổi.",
+    individual: {
+      question: (name: string) => `“${name}” có phải tên của một người khác trong đơn vị không?`,
+      own: "Không, vẫn là người này",
+      another: "Có, đó là một người khác",
+    },
+    collective: {
+      question: (name: string) => `“${name}” có phải tên của một tập thể khác trong đơn vị không?`,
+      own: "Không, vẫn là tập thể này",
+      another: "Có, đó là một tập thể khác",
+    },
+    hints: {
+      own: "Khen thưởng ghi tên cũ và tên mới được tính chung.",
+      another: "Khen thưởng ghi tên cũ được tính riêng. Khen thưởng nào cũng ghi nhầm tên thì cần đính chính riêng.",
+    },
+    ifRenamed: "Chỉ trả lời khi sửa tên.",
+    awards: (list: string) => `Khen thưởng khác của tên này: ${list}.`,
+    noAwards: "Tên này chưa có khen thưởng nào khác.",
+    nowNamed: (name: string) => `nay ghi “${name}”`,
+    unchosen: (name: string) => `Chọn câu trả lời: “${name}” có phải tên của người hoặc tập thể khác không`,
+    renamed: (former: string, present: string) => `“${former}” đã sửa thành “${present}”`,
+    states: { own: "Tính chung với tên mới", another: "Là tên của người hoặc tập thể khác", open: "Chưa trả lời" },
+    openTitle: "Cần trả lời tên cũ là của ai",
+    openWhy: "Khi chưa trả lời, khen thưởng ghi hai tên được tính riêng, nên có thể bị tặng hoặc chi thưởng hai lần.",
+    lastAnswer: (name: string, at: string) => `Trả lời lần cuối: ${name}, ${at}.`,
+    save: "Lưu câu trả lời",
+    back: "Quay lại",
+  },
+  en: {
+    title: "Names before a correction",
+    lead: "The answer decides which awards count together for eligibility and prize money. No signed paper changes.",
+    individual: {
+      question: (name) => `Is “${name}” the name of another person in the unit?`,
+      own: "No, it is the same person",
+      another: "Yes, it is another person",
+    },
+    collective: {
+      question: (name) => `Is “${name}” the name of another team in the unit?`,
+      own: "No, it is the same team",
+      another: "Yes, it is another team",
+    },
+    hints: {
+      own: "Awards under the old and the new name count together.",
+      another: "Awards under the old name count apart. Any that has the same mistake needs its own correction.",
+    },
+    ifRenamed: "Answer only if you change the name.",
+    awards: (list) => `Other awards of this name: ${list}.`,
+    noAwards: "This name has no other award.",
+    nowNamed: (name) => `now “${name}”`,
+    unchosen: (name) => `Say whether “${name}” is the name of another person or team`,
+    renamed: (former, present) => `“${former}” was changed to “${present}”`,
+    states: { own: "Counts with the new name", another: "Another person’s or team’s name", open: "Not answered" },
+    openTitle: "Say whose the old name is",
+    openWhy: "Until then, awards under the two names count apart, so one may be granted or paid twice.",
+    lastAnswer: (name, at) => `Last answered by ${name}, ${at}.`,
+    save: "Save the answer",
+    back: "Back",
+  },
+});

@@ -1,0 +1,64 @@
+import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
+import { field } from "#functions/platform/forms/field.rules.ts";
+import { NameOwner } from "#schemas/nominations/former-name.ts";
+import type { Nominee } from "#schemas/nominations/nomination.ts";
+import type { Language } from "#schemas/primitives.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
+import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
+import { isKnownByName, mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
+import { pastAwardTitle } from "../eligibility/past-awards.rules.ts";
+import { formerNameMessages } from "./former-names.messages.ts";
+
+/** Asks whether the name that a correction replaces is another person's or team's. */
+export type NameQuestion = Pick<Nominee, "kind" | "name"> & {
+  /** The other awards that stand under that name. */
+  readonly awards: readonly PastAward[];
+  readonly unitNames: readonly string[];
+};
+
+/** `former` has the replaced name. `correctedId` is the dossier or the entry of the award that is corrected. */
+export function buildNameQuestion(
+  former: Pick<Nominee, "kind" | "name" | "namesake">,
+  correctedId: string | undefined,
+  { awards, names }: { readonly awards: readonly PastAward[]; readonly names: readonly string[] },
+): NameQuestion {
+  const others = awards.filter(({ dossier, entry }) => !correctedId || (dossier ?? entry)?.id !== correctedId);
+  const standing = selectNomineeHistory(former, others, names).filter(({ revokedBy }) => revokedBy === undefined);
+  return { kind: former.kind, name: former.name, awards: standing, unitNames: names };
+}
+
+export const needsAnswer = ({ kind, name, unitNames }: NameQuestion, newName: string): boolean =>
+  mayBeAnothersName({ kind, name: newName }, name, unitNames);
+
+export function nameOwnerField(language: Language, question: NameQuestion, note?: string): FieldDefinition<NameOwner> {
+  const messages = formerNameMessages[language];
+  const texts = messages[question.kind];
+  return field.choice({
+    label: texts.question(question.name),
+    hint: [note, describeAwards(question, language)].filter((part) => part !== undefined).join(" "),
+    error: messages.unchosen(question.name),
+    options: NameOwner.options.map((value) => ({ value, label: texts[value], hint: messages.hints[value] })),
+  });
+}
+
+/** For a form that may leave the name as it is. Its handler refuses an empty answer if `needsAnswer`. */
+export function nameOwnerFieldIfRenamed(
+  language: Language,
+  question: NameQuestion,
+): FieldDefinition<NameOwner | undefined> {
+  const choice = nameOwnerField(language, question, formerNameMessages[language].ifRenamed);
+  return field.when(
+    isKnownByName(question, question.unitNames),
+    field.ifEmpty<NameOwner | undefined>(undefined, choice),
+  );
+}
+
+function describeAwards({ name, awards }: NameQuestion, language: Language): string {
+  const messages = formerNameMessages[language];
+  const described = awards.map((past) => {
+    const present = past.correctedTo ?? past.nominee;
+    const details = [past.year, ...(present === name ? [] : [messages.nowNamed(present)])];
+    return `${pastAwardTitle(past, language)} (${details.join(", ")})`;
+  });
+  return described.length === 0 ? messages.noAwards : messages.awards(described.join("; "));
+}

@@ -1,0 +1,100 @@
+import type { FormerName } from "../nominations/former-name.ts";
+import type { Nominee } from "../nominations/nomination.ts";
+import type { PastAward } from "../registry/registry.ts";
+import { normalisePersonName } from "../values/normalise-text.ts";
+import { isSamePosition } from "./registry/namesakes.rules.ts";
+import { isTeamName, toTeamKey } from "./team-name.rules.ts";
+
+type NamedNominee = Pick<Nominee, "kind" | "name" | "namesake">;
+
+/** Two names of one unit: an award's present one, and one that it had before. */
+type NamePair = readonly [present: string, former: string];
+
+/**
+ * Lists every name under which a unit's awards are the nominee's. A correction covers one paper, but the office's
+ * answer shows that two names are one awardee's. A revoked award still shows it.
+ */
+export function listAwardeeNames(
+  nominee: NamedNominee,
+  awards: readonly PastAward[],
+  unitNames: readonly string[],
+): string[] {
+  const { own, another } = listAnsweredPairs(nominee, awards, unitNames);
+  const toKey = (name: string) => toNameKey(nominee.kind, name, unitNames);
+  const includes = (names: readonly string[], name: string) => names.some((one) => toKey(one) === toKey(name));
+
+  // A colleague may have joined since the first answer, so two names that any answer tells apart stay apart.
+  const mixesTwoAwardees = (names: readonly string[]) =>
+    another.some((pair) => pair.every((name) => includes(names, name)));
+
+  let groups: string[][] = [];
+  for (const pair of own) {
+    const touched = groups.filter((group) => pair.some((name) => includes(group, name)));
+    const joined = [...touched.flat(), ...pair];
+    if (!mixesTwoAwardees(joined)) groups = [...groups.filter((group) => !touched.includes(group)), joined];
+  }
+  return [...new Set([nominee.name, ...(groups.find((group) => includes(group, nominee.name)) ?? [])])];
+}
+
+/** The pairs are sorted, so that the order in which the awards were read decides nothing. */
+function listAnsweredPairs(
+  { kind, namesake }: NamedNominee,
+  awards: readonly PastAward[],
+  unitNames: readonly string[],
+): Record<"another" | "own", NamePair[]> {
+  const renamed = awards.filter(
+    (past) =>
+      past.formerNames !== undefined &&
+      (past.dossier?.kind ?? past.entry?.nomineeKind) === kind &&
+      isSamePosition(past.namesake, namesake),
+  );
+  const listPairs = (answer: FormerName["whose"]) =>
+    renamed
+      .flatMap(({ nominee, correctedTo = nominee, formerNames = [] }) =>
+        formerNames.filter(({ whose }) => whose === answer).map(({ name }): NamePair => [correctedTo, name]),
+      )
+      .filter(([present, former]) => mayBeAnothersName({ kind, name: present }, former, unitNames))
+      .toSorted((a, b) => (a.join() < b.join() ? -1 : 1));
+  return { own: listPairs("own"), another: listPairs("another") };
+}
+
+function toNameKey(kind: Nominee["kind"], name: string, unitNames: readonly string[]): string {
+  return kind === "individual" ? normalisePersonName(name) : toTeamKey(name, unitNames);
+}
+
+/** A unit is known by its id under any name, and is never one awardee with a team of its own. */
+export const isKnownByName = ({ kind, name }: Pick<Nominee, "kind" | "name">, unitNames: readonly string[]): boolean =>
+  kind === "individual" || isTeamName(name, unitNames);
+
+/** Whether the office must say whose a former name is. It need not if both spellings match as one name. */
+export function mayBeAnothersName(
+  { kind, name }: Pick<Nominee, "kind" | "name">,
+  formerName: string,
+  unitNames: readonly string[],
+): boolean {
+  const areKnownByName = [name, formerName].every((one) => isKnownByName({ kind, name: one }, unitNames));
+  return areKnownByName && toNameKey(kind, name, unitNames) !== toNameKey(kind, formerName, unitNames);
+}
+
+export const isAnothersName = (name: string, formerNames: readonly FormerName[] = []): boolean =>
+  formerNames.some((former) => former.name === name && former.whose === "another");
+
+/** Gives each of an award's names, apart from its present one, the last answer about it. */
+export function attachAnswers(
+  names: readonly string[],
+  presentName: string,
+  answers: readonly FormerName[] = [],
+): FormerName[] {
+  return [...new Set(names)]
+    .filter((name) => name !== presentName)
+    .map((name) => answers.findLast((answer) => answer.name === name) ?? { name });
+}
+
+export const withAnswer = (answers: readonly FormerName[] | undefined, answer: FormerName): FormerName[] => [
+  ...(answers ?? []).filter(({ name }) => name !== answer.name),
+  answer,
+];
+
+/** The attribute for a row or a dossier, which most do not have. */
+export const formerNamesIfAny = (formerNames: readonly FormerName[] = []): { formerNames?: FormerName[] } =>
+  formerNames.length > 0 ? { formerNames: [...formerNames] } : {};

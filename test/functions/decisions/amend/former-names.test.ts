@@ -1,0 +1,106 @@
+// @module-tag premerge
+
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { correctName } from "#functions/decisions/amend/correct-name.ts";
+import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
+import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { Nominee } from "#schemas/nominations/nomination.ts";
+import { endedDecisionDigest } from "#schemas/rules/decisions/decision-digest.rules.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
+import { createTitlesWorld, type TitlesWorld } from "../standing/titles-world.ts";
+
+let world: TitlesWorld;
+beforeEach(async () => {
+  world = await createTitlesWorld();
+});
+afterEach(() => world.deps.close());
+
+const person = (name: string): Nominee => ({
+  kind: "individual",
+  name,
+  position: "Kế toán",
+  organisationId: "htx-quy-anh",
+});
+const [typo, right] = ["Lê Văn An", "Lê Văn Ân"];
+const [whole, deducted] = [2_530_000, 1_770_000];
+
+const openPage = async ({ id }: Decision) => parsePage(await showDecision(world.deps, world.ask({ id })));
+
+it("asks whose the old name is, lists its other awards, and drafts nothing without an answer", async () => {
+  await world.grant("WORKER_ADV", person(typo));
+  const later = await world.grant("FIGHTER_BASE", person(typo));
+
+  const { page } = await world.postRenaming(later, right, undefined, { action: "preview" });
+  expect(page.text).toContain(`“${typo}” có phải tên của một người khác`);
+  expect(page.text).toContain("Khen thưởng khác của tên này: Lao động tiên tiến (2022).");
+  expect((await withoutWrites(world.deps, () => world.postRenaming(later, right))).page.status).toBe(422);
+});
+
+it("does not take the same form with another answer for a repeat", async () => {
+  const title = await world.grant("WORKER_ADV", person(typo));
+  const { id } = await world.postRenaming(title, right, "own");
+  const again = async (whose: "another" | "own") =>
+    (await world.postRenaming(title, right, whose, { decision: id })).page.status;
+  expect([await again("own"), await again("another")]).toEqual([303, 409]);
+});
+
+it("pays a colleague in full whose name was the typo, and follows a changed answer", async () => {
+  const earlier = await world.grant("WORKER_ADV", person(typo));
+  const colleagues = await world.grant("FIGHTER_BASE", person(typo));
+  await world.rename(earlier, right, "another");
+  expect(await world.readPrize(colleagues)).toBe(whole);
+
+  const hash = async () => endedDecisionDigest(await world.deps.getDecision(earlier.id), world.deps.hasher);
+  const before = await hash();
+  expect((await world.openQuestion(earlier, typo, { whose: "own" })).status).toBe(303);
+  expect([await world.readPrize(colleagues), await hash()]).toEqual([deducted, before]);
+  expect((await world.deps.nominations.find(earlier.awardees[0]!.nominationId))?.formerNames).toMatchObject([
+    { name: typo, whose: "own" },
+  ]);
+});
+
+it("pays once if the other title bears the middle name of two amendments", async () => {
+  const earlier = await world.grant("WORKER_ADV", person(typo));
+  await world.rename(earlier, right, "own");
+  const later = await world.grant("FIGHTER_BASE", person(right));
+  await world.rename(earlier, "Lê Văn Ấn", "own");
+  expect(await world.readPrize(later)).toBe(deducted);
+});
+
+it.each([
+  ["own", deducted],
+  ["another", whole],
+])("follows the answer %s about a typo that was mended before signing", async (whose, prize) => {
+  const draft = await world.draft("WORKER_ADV", person(typo));
+  const mend = async (fields: Record<string, string>) => {
+    const request = world.ask({ id: draft.id }, { nomination: draft.awardees[0]!.nominationId }, fields);
+    return (await correctName(world.deps, request)).status;
+  };
+  expect([await mend({ name: right }), await mend({ name: right, whose })]).toEqual([422, 303]);
+
+  await world.publish(draft);
+  expect(await world.readPrize(await world.grant("FIGHTER_BASE", person(typo)))).toBe(prize);
+});
+
+it("links nothing by an amendment without an answer, and asks on its pages and on both lists", async () => {
+  const earlier = await world.grant("WORKER_ADV", person(typo));
+  const later = await world.grant("FIGHTER_BASE", person(typo));
+  const id = world.deps.random.id("d");
+  const changes = [{ nominationId: earlier.awardees[0]!.nominationId, part: "name", to: right }] as const;
+  const terms = { reason: "Đánh máy nhầm.", basis: "Luật", askedBy: "Ban Tổ chức", nominationIds: [] };
+  await startAmendment(world.deps, { id, original: earlier.id, act: "correct", changes, ...terms });
+  const amendment = await world.deps.publish(await world.deps.getDecision(id));
+
+  const listAsking = async () => [
+    ...(await Promise.all([earlier, amendment].map(openPage))).map(({ text }) => text.includes("Cần trả lời tên cũ")),
+    ...(await Promise.all([earlier, later].map(world.readList))).map(({ notes }) =>
+      /STT 1: .* số 01\/QĐ-LMHTXVN: tên cũ “Lê Văn An”/u.test(notes.join("\n")),
+    ),
+  ];
+  expect([await world.readPrize(later), await listAsking()]).toEqual([whole, [true, true, true, true]]);
+
+  await world.openQuestion(earlier, typo, { whose: "own" });
+  expect([await world.readPrize(later), await listAsking()]).toEqual([deducted, [false, false, false, false]]);
+});

@@ -1,0 +1,94 @@
+import { amendDecision } from "#functions/decisions/amend/amend-decision.handler.ts";
+import { answerFormerName } from "#functions/decisions/amend/former-names.ts";
+import { downloadAwardees } from "#functions/decisions/awardees/download-awardees.handler.ts";
+import { legalTermsOn } from "#functions/decisions/document/legal-terms.rules.ts";
+import { closeNomination } from "#functions/nomination-steps/close-nomination.handler.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import type { Decision } from "#schemas/decision.ts";
+import type { Sheet, Workbook } from "#schemas/documents/workbook.ts";
+import type { NameOwner } from "#schemas/nominations/former-name.ts";
+import type { Nominee } from "#schemas/nominations/nomination.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
+import { parsePage } from "#test/support/page-reader.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
+import { decisionPageFixture } from "../page-fixture.ts";
+
+export type TitlesWorld = Awaited<ReturnType<typeof createTitlesWorld>>;
+
+type Fields = Readonly<Record<string, string>>;
+
+/** Grants several awards in one unit, and renames the first awardee of a decision through the desk's forms. */
+export async function createTitlesWorld() {
+  const deps = await decisionPageFixture();
+  deps.setNow("2026-11-10T03:00:00.000Z");
+
+  const ask = (params: Fields, query: Fields = {}, fields?: Fields) =>
+    aSignedInRequest(signedInAs("desk"), {
+      params,
+      query: new URLSearchParams(query),
+      ...(fields && { method: "POST", form: new URLSearchParams(fields) }),
+    });
+
+  async function draft(award: AwardCode, ...nominees: readonly Nominee[]): Promise<Decision> {
+    deps.setNow(addSeconds(deps.clock.now(), 60));
+    const nominations = [];
+    for (const nominee of nominees) nominations.push(await deps.nominate({ award, nominee, dossierVersion: 1 }));
+    const legalTerms = legalTermsOn(award, "2026-11-10");
+    return deps.decisions.save({ ...(await deps.draft(nominations)), award, legalTerms });
+  }
+
+  async function publish(drafted: Decision): Promise<Decision> {
+    const decision = await deps.publish(drafted);
+    for (const { nominationId } of decision.awardees)
+      await closeNomination(deps, { nominationId, outcome: { outcome: "advanced" } });
+    return decision;
+  }
+
+  async function postAmendment({ id: original, awardees }: Decision, act: string, fields: Fields) {
+    const terms = { reason: "Theo kết quả rà soát.", basis: "Luật Thi đua, khen thưởng", askedBy: "Ban Tổ chức" };
+    const form = { action: "send", decision: deps.random.id("d"), ...terms, ...fields };
+    const request = ask({ id: original, act }, { nomination: awardees[0]!.nominationId }, form);
+    return { id: form.decision, page: parsePage(await amendDecision(deps, request)) };
+  }
+
+  const postRenaming = (decision: Decision, name: string, whose?: NameOwner, fields: Fields = {}) =>
+    postAmendment(decision, "correct", {
+      "part-0": "name",
+      "to-0": name,
+      ...(whose && { [`whose-${decision.awardees[0]!.nominationId}`]: whose }),
+      ...fields,
+    });
+
+  async function publishPosted({ id, page }: Awaited<ReturnType<typeof postAmendment>>): Promise<Decision> {
+    if (page.status !== 303) throw new Error(`The amendment was refused: ${page.text}`);
+    return deps.publish(await deps.getDecision(id));
+  }
+
+  async function readList({ id }: Decision): Promise<Sheet> {
+    const sheets: Sheet[] = [];
+    const makeWorkbook = (workbook: Workbook) => {
+      sheets.push(...workbook.sheets);
+      return Promise.resolve(new Uint8Array());
+    };
+    await downloadAwardees({ ...deps, makeWorkbook }, ask({ id }));
+    return sheets[0]!;
+  }
+
+  return {
+    deps,
+    ask,
+    draft,
+    publish,
+    postRenaming,
+    readList,
+    grant: async (...input: Parameters<typeof draft>) => publish(await draft(...input)),
+    rename: async (...input: Parameters<typeof postRenaming>) => publishPosted(await postRenaming(...input)),
+    revoke: async (decision: Decision) => publishPosted(await postAmendment(decision, "revoke", {})),
+    openQuestion: async ({ id, awardees }: Decision, former: string, fields?: Fields) =>
+      parsePage(await answerFormerName(deps, ask({ id }, { nomination: awardees[0]!.nominationId, former }, fields))),
+    /** What the list pays its first awardee. */
+    readPrize: async (decision: Decision) =>
+      Number((await readList(decision)).rows.find(([row]) => row === 1)?.[6] ?? 0),
+  };
+}

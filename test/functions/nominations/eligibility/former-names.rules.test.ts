@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import type { NameOwner } from "#schemas/nominations/former-name.ts";
+import type { PastAward } from "#schemas/registry/registry.ts";
+import { listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
+
+const unit = "HTX Nam Yang";
+
+const renamed = (name: string, correctedTo: string, whose?: NameOwner, fields: Partial<PastAward> = {}): PastAward => ({
+  organisationId: "htx-nam-yang",
+  award: "WORKER_ADV",
+  year: 2026,
+  nominee: name,
+  correctedTo,
+  formerNames: [{ name, whose }],
+  entry: { id: "e-1", nomineeKind: "individual" },
+  ...fields,
+});
+
+it.each<[string, PastAward[], string[]]>([
+  ["follows a name forwards", [renamed("An", "Ba", "own")], ["An", "Ba"]],
+  ["follows a name backwards", [renamed("Ba", "An", "own")], ["An", "Ba"]],
+  ["follows names from award to award", [renamed("An", "Ba", "own"), renamed("Ba", "Ca", "own")], ["An", "Ba", "Ca"]],
+  ["links nothing without an answer", [renamed("An", "Ba")], ["An"]],
+  ["links no colleague", [renamed("An", "Ba", "another")], ["An"]],
+  ["links no namesake", [renamed("An", "Ba", "own", { namesake: "Thủ quỹ" })], ["An"]],
+  ["links nobody else's names", [renamed("Ba", "Ca", "own")], ["An"]],
+  ["parts two names that one answer tells apart", [renamed("An", "Ba", "own"), renamed("An", "Ba", "another")], ["An"]],
+  ["keeps the colleague's own names", [renamed("An", "Ba", "another"), renamed("An", "Ca", "own")], ["An", "Ca"]],
+  [
+    "joins no colleague through a third name",
+    [renamed("An", "Ba", "another"), renamed("Ca", "An", "own"), renamed("Ca", "Ba", "own")],
+    ["An", "Ca"],
+  ],
+])("%s, in any order", (_, awards, names) => {
+  for (const rows of [awards, awards.toReversed()])
+    expect(listAwardeeNames({ kind: "individual", name: "An" }, rows, [unit]).toSorted()).toEqual(names);
+});
+
+it("never links a team with its unit, or with a person", () => {
+  const ofTeam = { entry: { id: "e-1", nomineeKind: "collective" } } as const;
+  const awards = [
+    renamed("Tổ đóng gói", unit, "own", ofTeam),
+    renamed("Tổ đóng gói", "Tổ bao bì", "own", ofTeam),
+    renamed("Tổ đóng gói", "Tô Đông", "own"),
+  ];
+  const listNames = (name: string) => listAwardeeNames({ kind: "collective", name }, awards, [unit]);
+  expect([listNames(unit), listNames("Tổ đóng gói")]).toEqual([[unit], ["Tổ đóng gói", "Tổ bao bì"]]);
+});
