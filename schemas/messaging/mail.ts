@@ -175,6 +175,8 @@ export const Mail = z.object({
   heldIds: z.array(z.string()).optional(),
   /** The times of the news that a daily digest knew from its last minute. */
   recentNews: z.array(Instant).optional(),
+  /** The keys of the seats whose work a daily digest tells. Absent before data format 21. */
+  seatKeys: z.array(z.string()).optional(),
   /** Digests and reminders from before data format 19 lack this. */
   asked: AskedWork.optional(),
   /** The email is held until this time, and then sent only if its action is still outstanding. */
@@ -228,6 +230,7 @@ export const MailRecord = z.object({
   triedAt: Instant.optional(),
   failure: MailFailure.optional(),
   recentNews: Mail.shape.recentNews,
+  seatKeys: Mail.shape.seatKeys,
   asked: Mail.shape.asked,
   /** The email bounced or expired, but a later one reached the same person. */
   madeGood: z.literal(true).optional(),

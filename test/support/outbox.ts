@@ -120,6 +120,7 @@ export const fakeOutbox = (
     about: mail.about,
     at: sentAt.get(mail.id) ?? clock.now(),
     ...(mail.recentNews && { recentNews: mail.recentNews }),
+    ...(mail.seatKeys && { seatKeys: mail.seatKeys }),
     ...(mail.asked && { asked: mail.asked }),
     ...(madeGood.has(mail.id) && { madeGood: true }),
     state: bounced.has(mail.id) ? "bounced" : "sent",

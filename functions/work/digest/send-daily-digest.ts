@@ -1,3 +1,4 @@
+import { toMailId } from "#functions/platform/mails/envelope.mails.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
@@ -6,7 +7,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { Person, Seat } from "#schemas/registry/registry.ts";
 import { addSeconds, endOfDay, toLocalDate } from "#schemas/values/dates.ts";
 import { isWorkingHour, nextWorkingTime } from "#schemas/values/working-days.ts";
-import type { Party } from "#schemas/work/obligation.ts";
+import { type Party, seatKey } from "#schemas/work/obligation.ts";
 import { loadTasks } from "../records/load-tasks.ts";
 import type { WorkDeps } from "../records/work-deps.ts";
 import { dailyDigestId, buildDailyDigestMail } from "./daily-digest.mails.ts";
@@ -120,12 +121,13 @@ export async function findNextDigestTime(
 }
 
 /**
- * Sends a person all their pending work immediately, at any hour. Without an `occasion` it counts as that day's digest,
- * so a new holder gets no duplicate; with one it is a separate email.
+ * Sends a person all their pending work immediately, at any hour. Without an `occasion` it counts as that day's digest;
+ * with one it is a separate email.
  */
 export function sendDailyDigestNow(deps: DailyDigestDeps, to: Person, occasion?: string): Promise<boolean> {
   const todaysId = dailyDigestId(to.id, toLocalDate(deps.clock.now()));
-  return sendDailyDigest(deps, to, noEarlierDigests, occasion === undefined ? todaysId : `${todaysId}-${occasion}`);
+  const id = occasion === undefined ? todaysId : toMailId(`${todaysId}-${occasion}`);
+  return sendDailyDigest(deps, to, noEarlierDigests, id);
 }
 
 /** Sends a person all their pending work, unless a digest has left since their address changed. Idempotent. */
@@ -166,8 +168,11 @@ async function sendDailyDigest(
     rows.flatMap(({ tasks }) => tasks),
   );
   const mail = buildDailyDigestMail({ id, to, publicUrl, now, units }, digest, held);
-  if (mail) await mailer.send({ ...mail, heldIds: held.map(({ id }) => id), recentNews: listRecentNews(rows, now) });
-  return mail !== undefined;
+  if (!mail) return false;
+
+  const heldIds = held.map(({ id }) => id);
+  await mailer.send({ ...mail, heldIds, recentNews: listRecentNews(rows, now), seatKeys: seats.map(seatKey) });
+  return true;
 }
 
 /**

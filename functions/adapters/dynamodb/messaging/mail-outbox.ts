@@ -28,6 +28,7 @@ export const buildPendingMailRecord = (mail: Mail, at: Instant): MailRecord => (
   state: "pending",
   waiting: mail,
   ...(mail.recentNews && { recentNews: mail.recentNews }),
+  ...(mail.seatKeys && { seatKeys: mail.seatKeys }),
   ...(mail.asked && { asked: mail.asked }),
 });
 

@@ -4,7 +4,7 @@ import { listAllPages } from "#functions/platform/pure/list-all-pages.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { MailboxPassing, Precondition } from "#functions/ports/registry/seat-log.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";
-import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
+import { sendDailyDigestToNewHolder } from "#functions/work/digest/tell-new-holder.ts";
 import type { SigningCapacity } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
@@ -107,7 +107,7 @@ export async function followUpOnHandOver(
     refreshRecusalsOfPeople(deps, [from.id, next.id]),
   ]);
   await deps.mailer.send(...mails);
-  await sendDailyDigestNow(deps, next);
+  await sendDailyDigestToNewHolder(deps, next, [seat]);
 
   // The finisher lists the changed voters from the sessions' hand-overs, so these come first.
   await handOverSeatInSessions(deps, { seat, from: from.id, next, by });

@@ -49,6 +49,18 @@ describe("handing a role over", () => {
     expect(mailsTo("lan@kontum.example").at(-1)?.text).not.toContain("Vào Suy Tôn");
   });
 
+  it("tells a successor who has had today's digest about her new dossiers, once", async () => {
+    const binh = (await deps.registry.findPerson("binh"))!;
+    await deps.nominate(2, { allianceId: "lm-gia-lai", province: "Gia Lai" });
+    const listDigests = () => mailsTo(binh.email).filter(({ kind }) => kind === "daily");
+    expect(listDigests()).toHaveLength(1);
+
+    await handOver({ from: "lan", name: binh.name, email: binh.email });
+    await handOver({ from: "lan", name: binh.name, email: binh.email });
+
+    expect(listDigests().map(({ asked }) => asked?.ids.split(" ").length)).toEqual([1, 2]);
+  });
+
   it("moves the role today, voids the old link immediately and emails the successor", async () => {
     const [old = ""] = deps.tokens("lan");
     const reply = await handOver(mai);
