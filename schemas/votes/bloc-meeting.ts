@@ -17,6 +17,22 @@ const ConferenceTerms = z.object({
 });
 export type ConferenceTerms = z.infer<typeof ConferenceTerms>;
 
+/** What a record said when it was sent back. Its ranks are the ones entered, before any withdrawal moved them. */
+const ReturnedVersion = z.object({
+  date: LocalDate,
+  entries: z.array(
+    z.object({
+      nominationId: Id,
+      name: NonEmptyString,
+      rank: PositiveInt.optional(),
+      agree: NonNegativeInt.optional(),
+    }),
+  ),
+  departureReason: NonEmptyString.optional(),
+  returned: ByPerson.extend({ reason: NonEmptyString }),
+});
+export type ReturnedVersion = z.infer<typeof ReturnedVersion>;
+
 /**
  * The result that a bloc or a cluster reached in a meeting instead of by ballot. It counts once somebody independent of
  * its authors confirms it. `confirming`: confirmed, but not yet on every nomination.
@@ -63,7 +79,9 @@ export const BlocMeeting = z.object({
   authorIds: z.array(Slug),
   sent: ByPerson.optional(),
   /** The last time that it was sent back or withdrawn. */
-  returned: ByPerson.extend({ reason: NonEmptyString }).optional(),
+  returned: ReturnedVersion.shape.returned.optional(),
+  /** Oldest first, for the confirmer of the corrected record. Absent before data format 21. */
+  returnedVersions: z.array(ReturnedVersion).optional(),
   confirmed: ByPerson.optional(),
   version: NonNegativeInt,
 });

@@ -45,6 +45,7 @@ import {
   loadNomineeConcerns,
 } from "./meeting-context.ts";
 import { listRepeatedRanks } from "./repeated-ranks.rules.ts";
+import { toReturnedMeeting } from "./returned-versions.rules.ts";
 
 const dependencies = [
   providers.clock,
@@ -184,7 +185,7 @@ async function sendBack(deps: MeetingDeps, context: Context, by: ActedBy): Promi
   if (!returnForm.values) return show(deps, context, { returnForm }, 422);
 
   const returned = { ...by, ...returnForm.values };
-  return deps.sessions.saveMeeting({ ...meeting, state: "draft", returned }, { actedAt: by.at });
+  return deps.sessions.saveMeeting(toReturnedMeeting(meeting, returned), { actedAt: by.at });
 }
 
 async function confirm(deps: MeetingDeps, context: Context, by: ActedBy): Promise<BlocMeeting | Reply> {

@@ -83,6 +83,15 @@ export const blocMeetingMessages = defineMessages({
     withdraw: "Rút lại để sửa",
     reason: "Điều cần sửa",
     returned: (name: string) => `Cần sửa, theo ${name}`,
+    earlier: {
+      title: (name: string, at: string) => `Một bản gửi trước đã phải sửa, theo ${name} lúc ${at}`,
+      change: (name: string, before: string, after: string) => `${name}: bản đó ghi “${before}”; nay ghi “${after}”.`,
+      rank: (rank: number) => `Xếp thứ ${rank}`,
+      unlisted: "Không có tên",
+      unchanged: "Kết quả của từng đơn vị vẫn như ở bản đó.",
+      departure: (reason: string) => `Lý do xếp hạng khác với số phiếu, theo bản đó: ${reason}`,
+      otherDate: (day: string) => `Bản đó ghi ngày họp là ${day}.`,
+    },
     obstacles: {
       empty: "Không có hồ sơ nào đang chờ bình xét.",
       score:
@@ -180,6 +189,15 @@ export const blocMeetingMessages = defineMessages({
     withdraw: "Take back for correction",
     reason: "What must be corrected",
     returned: (name) => `To be corrected, says ${name}`,
+    earlier: {
+      title: (name, at) => `An earlier version had to be corrected, said ${name} on ${at}`,
+      change: (name, before, after) => `${name}: that version said “${before}”; it now says “${after}”.`,
+      rank: (rank) => `Rank ${rank}`,
+      unlisted: "Not listed",
+      unchanged: "Each nominee’s result is as in that version.",
+      departure: (reason) => `Why that version’s ranks differed from the count: ${reason}`,
+      otherDate: (day) => `That version dated the meeting ${day}.`,
+    },
     obstacles: {
       empty: "No nominations are waiting for a vote.",
       score:

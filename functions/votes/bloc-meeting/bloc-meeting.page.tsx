@@ -24,6 +24,7 @@ import { describeEntry, hasVacatedPlace, meetingAnswerForms } from "./bloc-meeti
 import { CancelledBallotsNotice, type NamedCancellation } from "./cancelled-ballots.page.tsx";
 import { describeCount } from "./conference-form.rules.ts";
 import { findExcessVotes, listRunnersUp } from "./conference.rules.ts";
+import { ReturnedVersions } from "./returned-versions.page.tsx";
 
 export type MeetingPageProps = {
   readonly season: Season;
@@ -93,6 +94,7 @@ function MeetingNotices({ meeting, season }: Pick<MeetingPageProps, "meeting" | 
   return (
     <>
       <ReturnedNotice meeting={meeting} />
+      <ReturnedVersions meeting={meeting} />
       {runnersUp.length > 0 && (
         <Notice kind="warning" title={messages.vacated(runnersUp.map(({ name }) => name).join("; "))}>
           <p>{messages.vacatedNext}</p>
@@ -110,7 +112,7 @@ function MeetingNotices({ meeting, season }: Pick<MeetingPageProps, "meeting" | 
         </Notice>
       )}
       {excessVotes && <p>{messages.excessVotes(excessVotes)}</p>}
-      <EarlyVoteNotice early={meeting.early} />
+      <EarlyVoteNotice early={meeting.early} isRecorded />
     </>
   );
 }

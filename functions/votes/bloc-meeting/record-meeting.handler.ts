@@ -21,6 +21,7 @@ import {
   loadNomineeConcerns,
 } from "./meeting-context.ts";
 import { RecordMeetingPage } from "./record-meeting.page.tsx";
+import { keepMinutedRanks } from "./returned-versions.rules.ts";
 
 const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry, providers.sessions];
 
@@ -64,7 +65,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
         await deps.sessions.saveMeeting({
           ...(draft ?? blank),
           ...result,
-          entries: [...result.entries, ...(await loadWithdrawnEntries(deps, draft, result.entries))],
+          entries: [...keepMinutedRanks(draft, result), ...(await loadWithdrawnEntries(deps, draft, result.entries))],
           ignored: ignored.length > 0 ? ignored : undefined,
           early: choices.early,
           cancelledBefore: choices.cancelledBefore,

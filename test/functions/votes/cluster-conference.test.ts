@@ -194,6 +194,43 @@ describe("a winner who withdraws before the confirmation", () => {
     expect((await verifyMeeting({ ...deps, files }, id, records)).differences).toEqual([]);
   });
 
+  describe("and whose record is then corrected", () => {
+    async function correct(date: string) {
+      await withdrawWinner(["1:4", "none:3"]);
+      const seen = String((await deps.sessions.findMeeting(id))?.version);
+      await open("desk", new URLSearchParams({ act: "return", seen, reason: "Còn một suất" }));
+      await record(["none:0", "1:3"], { date });
+      await act(leader, "send");
+      return (await open("desk")).text;
+    }
+
+    it("leaves the confirmer the minutes' ranks, the leader's reason and why it was sent back", async () => {
+      const text = await correct("08/10/2022");
+
+      expect(text).toContain("Còn một suất");
+      expect(text).toContain("HTX kon-tum: bản đó ghi “Xếp thứ 1, 4 phiếu đồng ý”; nay ghi “Đã rút hồ sơ");
+      expect(text).toContain("HTX gia-lai: bản đó ghi “Không đề nghị, 3 phiếu đồng ý”; nay ghi “Xếp thứ 1");
+      expect(text).toContain("Chỉ đề nghị một đơn vị");
+    });
+
+    it("does not compare it with the ranks of another day's meeting", async () => {
+      const text = await correct("09/10/2022");
+
+      expect(text).toContain("Bản đó ghi ngày họp là 08/10/2022");
+      expect(text).not.toMatch(/nay ghi|Chỉ đề nghị một đơn vị/u);
+    });
+  });
+
+  it("keeps the minutes' rank of a nominee who moved up, through a correction", async () => {
+    await withdrawWinner(["1:4", "2:3"]);
+    const seen = String((await deps.sessions.findMeeting(id))?.version);
+    await open("desk", new URLSearchParams({ act: "return", seen, reason: "Thiếu trang cuối" }));
+
+    await record(["none:0", "1:3"]);
+
+    expect((await deps.sessions.findMeeting(id))?.entries[0]).toMatchObject({ rank: 1, minutedRank: 2 });
+  });
+
   it("does not hold up the record if nobody else has enough votes", async () => {
     await withdrawWinner(["1:4", "none:2"]);
     expect((await act("desk", "confirm")).status).toBe(303);

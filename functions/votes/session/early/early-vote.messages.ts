@@ -6,6 +6,7 @@ import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 export const earlyVoteMessages = defineMessages({
   vi: {
     title: "Bình xét khi chưa đủ hồ sơ",
+    whenEntered: "Vào lúc kết quả này được ghi:",
     intakeEnds: (day: string) => `Đợt xét nhận hồ sơ đến hết ngày ${day}.`,
     typingEnds: (day: string) => `Liên minh HTX tỉnh được nhập hồ sơ giấy nộp đúng hạn đến hết ngày ${day}.`,
     rivals: (names: string) => `Hồ sơ đã nộp mà không có trong lần bình xét này: ${names}.`,
@@ -17,6 +18,7 @@ export const earlyVoteMessages = defineMessages({
   },
   en: {
     title: "Not every dossier is in this vote",
+    whenEntered: "When this result was entered:",
     intakeEnds: (day) => `The season takes dossiers until the end of ${day}.`,
     typingEnds: (day) => `The provincial alliance may enter papers that came in time until the end of ${day}.`,
     rivals: (names) => `Submitted, but not in this vote: ${names}.`,

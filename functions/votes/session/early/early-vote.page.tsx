@@ -5,11 +5,18 @@ import { formatDateTime } from "#schemas/values/dates.ts";
 import type { EarlyVote } from "#schemas/votes/early-vote.ts";
 import { describeEarlyVote, earlyVoteMessages } from "./early-vote.messages.ts";
 
-export function EarlyVoteNotice({ early }: { readonly early: EarlyVote | undefined }) {
+type EarlyVoteProps = {
+  readonly early: EarlyVote | undefined;
+  /** The facts were stored with a meeting's result, and may have changed since. */
+  readonly isRecorded?: boolean;
+};
+
+export function EarlyVoteNotice({ early, isRecorded = false }: EarlyVoteProps) {
   const { language } = usePageContext();
   if (!early) return null;
   return (
     <Notice kind="warning" title={earlyVoteMessages[language].title}>
+      {isRecorded && <p>{earlyVoteMessages[language].whenEntered}</p>}
       {describeEarlyVote(early, language).map((sentence) => (
         <p>{sentence}</p>
       ))}
