@@ -14,15 +14,14 @@ import {
   sessionFactsBlock,
   buildSessionMail,
   voteButton,
+  nameRound,
+  runoffBlocks,
 } from "../session/session.mails.ts";
 
 const messages = {
-  subject: (due: string, title: string, round: number) =>
-    round === 1 ? `Cần bỏ phiếu, hạn ${due}: ${title}` : `Cần bỏ phiếu vòng ${round}, hạn ${due}: ${title}`,
+  subject: (due: string, session: Session) => `${nameRound("Cần bỏ phiếu", session)}, hạn ${due}: ${session.title}`,
   invitation: (body: string) =>
     `${body} mời ông/bà bỏ phiếu kín, với tư cách thành viên, cho từng tập thể, cá nhân trong danh sách.`,
-  runoffNote:
-    "Ở vòng một, một số đối tượng xếp ngang nhau ở vị trí cuối cùng. Vòng này chỉ bỏ phiếu cho các đối tượng đó.",
   deputy: (name: string) =>
     `${name} tiếp tục bỏ phiếu thay ông/bà ở vòng này và đã nhận thư. Nếu muốn tự bỏ phiếu, ông/bà mở đường dẫn dưới đây trước khi người thay bỏ phiếu.`,
   nominees: "Số đối tượng trong danh sách",
@@ -61,16 +60,16 @@ export function buildBallotInvitationMail(
   link: string,
   deputy?: { readonly name: string },
 ): Mail {
-  const { title, bodyName, round, note, calledAt, opensAt, closesAt } = session;
+  const { bodyName, round, note, calledAt, opensAt, closesAt } = session;
   return buildSessionMail(
     session,
     "ballot-asked",
     ballotInvitationMailId(session, voter.personId),
     voter,
-    messages.subject(formatShortDate(toLocalDate(closesAt)), title, round),
+    messages.subject(formatShortDate(toLocalDate(closesAt)), session),
     [
       paragraph(messages.invitation(bodyName)),
-      ...(round > 1 ? [paragraph(messages.runoffNote)] : []),
+      ...runoffBlocks(session),
       ...(deputy ? [paragraph(messages.deputy(deputy.name))] : []),
       voteButton(link),
       sessionFactsBlock(session, [

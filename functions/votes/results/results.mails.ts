@@ -8,6 +8,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { addSeconds, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { lapsedOpinionBlocks } from "../opinion/lapsed-opinion.mails.ts";
 import { nextSessionPath } from "../session/session-body.rules.ts";
 import { sessionFactsBlock, buildSessionMail, type SessionMailRecipient } from "../session/session.mails.ts";
 import { voteMessages } from "../session/votes.messages.ts";
@@ -82,6 +83,7 @@ export function newSessionBlocks(
 /** Builds the result email for the person who opened the session. */
 export function buildOpenerResultMail(session: Session, to: SessionMailRecipient, publicUrl: string): Mail {
   const isAsked = isOrganiser(session, to, true);
+  const lapseBlocks = lapsedOpinionBlocks(session, to);
   const mail = buildSessionMail(
     session,
     "session-announced",
@@ -90,6 +92,7 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
     formatSubject(session),
     [
       paragraph(formatOpening(session, messages.intro)),
+      ...lapseBlocks,
       ...buildResultBlocks(session),
       ...newSessionBlocks(session, isAsked, publicUrl, [
         { kind: "button", label: messages.button, url: `${publicUrl}${routes.session(session.id)}` },
@@ -99,7 +102,7 @@ export function buildOpenerResultMail(session: Session, to: SessionMailRecipient
       ...describeWinnersNextStep(session),
     ],
   );
-  return holdUnlessAsked(mail, session, isAsked);
+  return lapseBlocks.length > 0 ? mail : holdUnlessAsked(mail, session, isAsked);
 }
 
 /** The Alliance's own decisions are drafted without the desk. Only a proposal to the State waits for it. */
@@ -131,6 +134,7 @@ export function buildVoterResultMail(
   const pageBlocks = isSeated ? resultPageBlocks(session, publicUrl) : receiptPageBlocks(session, publicUrl);
   const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
   const linkNotes = hasLiveLink ? [messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi"))] : [];
+  const lapseBlocks = lapsedOpinionBlocks(session, to);
   const mail = buildSessionMail(
     session,
     "result-told",
@@ -139,12 +143,14 @@ export function buildVoterResultMail(
     formatSubject(session),
     [
       paragraph(formatOpening(session, messages.voterIntro)),
+      ...lapseBlocks,
       ...buildResultBlocks(session),
       ...newSessionBlocks(session, isAsked, publicUrl, pageBlocks),
       sessionFactsBlock(session),
       ...linkNotes.map(smallPrint),
     ],
   );
+  if (lapseBlocks.length > 0) return mail;
   return holdUnlessAsked(mail, session, isAsked, isSeated ? undefined : [...quoteResults(session), ...linkNotes]);
 }
 

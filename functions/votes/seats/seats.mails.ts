@@ -13,6 +13,8 @@ import {
   sessionFactsBlock,
   buildSessionMail,
   voteButton,
+  nameRound,
+  runoffBlocks,
 } from "../session/session.mails.ts";
 import { seatMessages } from "./seats.messages.ts";
 import type { SuccessionObstacle } from "./seats.rules.ts";
@@ -23,12 +25,15 @@ const messages = {
     intro: (previousHolder: string, body: string) =>
       `Ông/bà vừa tiếp nhận từ ông/bà ${previousHolder} vai trò thành viên của ${body}. Một phiên bỏ phiếu của đơn vị này đang mở.`,
     vote: "Người tiền nhiệm chưa bỏ phiếu, nên quyền bỏ phiếu nay thuộc về ông/bà. Đường dẫn đã gửi cho người tiền nhiệm không còn dùng được; nếu người tiền nhiệm đã cử người thay thì việc cử đó cũng hết hiệu lực.",
-    cast: "Phiếu của vị trí này đã được bỏ trước khi chuyển vai trò. Phiếu đó đã niêm phong và giữ nguyên hiệu lực; mỗi vị trí chỉ có một lá phiếu trong một vòng, nên ông/bà không bỏ phiếu trong vòng này. Nếu có vòng hai, ông/bà là người bỏ phiếu. Ông/bà không cần làm gì thêm.",
+    cast: "Phiếu của vị trí này đã được bỏ trước khi chuyển vai trò. Phiếu đó đã niêm phong và giữ nguyên hiệu lực; mỗi vị trí chỉ có một lá phiếu trong một vòng, nên ông/bà không bỏ phiếu trong vòng này. Ông/bà không cần làm gì thêm.",
+    nextRound: "Nếu có vòng hai, ông/bà là người bỏ phiếu.",
+    round: (round: number) => `Phiên đang ở vòng ${round}.`,
     quorumUnchanged: (contact: string) =>
       `Số thành viên và số người cần có để phiên có kết quả không thay đổi. Việc chuyển vai trò không hủy phiếu nào đã bỏ. Nếu cần hỏi, xin liên hệ ${contact}.`,
   },
   deputyInvitation: {
-    subject: (due: string, title: string) => `Cần bỏ phiếu thay, hạn ${due}: ${title}`,
+    subject: (due: string, session: Session) =>
+      `${nameRound("Cần bỏ phiếu thay", session)}, hạn ${due}: ${session.title}`,
     invitation: (member: string, body: string) =>
       `${member} không dự được và cử ông/bà bỏ phiếu thay trong phiên của ${body}. Ông/bà trả lời cho từng tập thể, cá nhân trong danh sách; đây là lá phiếu của thành viên đó, không phải lá phiếu thêm.`,
     recused: (names: string) =>
@@ -78,6 +83,7 @@ export const buildSeatHandoverMail = (
     messages.passed.subject(session.title),
     [
       paragraph(messages.passed.intro(previousHolder, session.bodyName)),
+      ...(session.round > 1 && !("ballot" in voteStatus) ? [paragraph(messages.passed.round(session.round))] : []),
       sessionFactsBlock(session, [deadlineRow(session)]),
       ...seatVoteBlocks(session, voter, voteStatus),
     ],
@@ -89,13 +95,15 @@ type SeatVoteStatus = { readonly ballot: string } | { readonly outcome: "already
 function seatVoteBlocks(session: Session, voter: Voter, voteStatus: SeatVoteStatus): MailBlock[] {
   if ("ballot" in voteStatus) {
     return [
+      ...runoffBlocks(session),
       paragraph(messages.passed.vote),
       ...recusalBlocks(session, voter),
       voteButton(voteStatus.ballot),
       ...votingNoteBlocks(session),
     ];
   }
-  if (voteStatus.outcome === "already-cast") return [paragraph(messages.passed.cast)];
+  if (voteStatus.outcome === "already-cast")
+    return [messages.passed.cast, ...(session.round === 1 ? [messages.passed.nextRound] : [])].map(paragraph);
 
   return [
     paragraph(seatMessages.vi.obstacles[voteStatus.outcome]),
@@ -110,9 +118,10 @@ export const buildDeputyInvitationMail = (session: Session, voter: Voter, mandat
     "deputy-asked",
     `deputy-asked-${mandate.sessionId}-${mandate.round}-${mandate.id}`,
     deputyRecipient(mandate),
-    messages.deputyInvitation.subject(formatShortDate(toLocalDate(session.closesAt)), session.title),
+    messages.deputyInvitation.subject(formatShortDate(toLocalDate(session.closesAt)), session),
     [
       paragraph(messages.deputyInvitation.invitation(voter.name, session.bodyName)),
+      ...runoffBlocks(session),
       sessionFactsBlock(session, [deadlineRow(session)]),
       ...recusalBlocks(session, voter, messages.deputyInvitation.recused),
       voteButton(link),

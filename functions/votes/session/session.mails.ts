@@ -23,6 +23,8 @@ const messages = {
   recusedByName: (names: string) =>
     `Ông/bà không bỏ phiếu cho: ${names}, vì là người được đề nghị hoặc người viết hồ sơ.`,
   recusedInBloc: (names: string) => `Ông/bà không bỏ phiếu cho đơn vị của mình: ${names}.`,
+  runoff: (round: number) =>
+    `Đây là vòng ${round}. Ở vòng trước, một số đối tượng xếp ngang nhau ở vị trí cuối cùng. Vòng này chỉ bỏ phiếu cho các đối tượng đó, và cần một lá phiếu mới.`,
   vote: "Mở phiếu bầu",
   howToVote: "Để bỏ phiếu, xin bấm nút dưới đây: trả lời thư này không được tính là bỏ phiếu.",
   handedOver:
@@ -59,6 +61,14 @@ export const buildSessionMail = (
     { id: to.personId, name: to.name, email: to.email },
     { id, kind, subject, blocks, about: unindexedMailKinds.has(kind) ? [] : [session.id] },
   );
+
+/** Adds a later round to a subject's topic, so that its email is not taken for a repeat of the first round's. */
+export const nameRound = (topic: string, { round }: Pick<Session, "round">): string =>
+  round === 1 ? topic : `${topic} vòng ${round}`;
+
+/** Explains why a later round is held. Empty in the first. */
+export const runoffBlocks = ({ round }: Pick<Session, "round">): MailBlock[] =>
+  round === 1 ? [] : [paragraph(messages.runoff(round))];
 
 /** Builds the email block that names the session and its body, followed by any extra rows. */
 export const sessionFactsBlock = (

@@ -13,10 +13,12 @@ import {
   type NoticeDestination,
   type BallotRelation,
   type SessionMailRecipient,
+  nameRound,
+  runoffBlocks,
 } from "../session/session.mails.ts";
 
 const messages = {
-  subject: (due: string, title: string) => `Nhắc bỏ phiếu, hạn ${due}: ${title}`,
+  subject: (due: string, session: Session) => `${nameRound("Nhắc bỏ phiếu", session)}, hạn ${due}: ${session.title}`,
   intro: {
     own: () => "Nếu chưa bỏ phiếu, xin ông/bà dành ít phút bỏ phiếu trước hạn.",
     deputed: (deputy: string) =>
@@ -51,9 +53,10 @@ export const buildBallotReminderMail = (
     "ballot-reminder",
     ballotReminderMailId(session, occasion, voter.personId),
     voter,
-    messages.subject(formatShortDate(toLocalDate(session.closesAt)), session.title),
+    messages.subject(formatShortDate(toLocalDate(session.closesAt)), session),
     [
       paragraphForRelation(messages.intro, relation),
+      ...runoffBlocks(session),
       sessionFactsBlock(session, [deadlineRow(session)]),
       ...destinationBlocks(session, destination, relation),
       paragraph(messages.everyone),

@@ -16,11 +16,13 @@ import {
   type NoticeDestination,
   type BallotRelation,
   type SessionMailRecipient,
+  nameRound,
 } from "../session.mails.ts";
 
 const messages = {
   extended: {
-    subject: (due: string, title: string) => `Gia hạn bỏ phiếu đến ${due}: ${title}`,
+    subject: (due: string, session: Session) =>
+      `${nameRound("Gia hạn bỏ phiếu", session)} đến ${due}: ${session.title}`,
     intro: (from: string, to: string) => `Phiên bỏ phiếu đã được gia hạn: giờ đóng phiên chuyển từ ${from} sang ${to}.`,
     next: {
       own: () => "Nếu chưa bỏ phiếu, xin ông/bà bỏ phiếu trước hạn mới.",
@@ -60,7 +62,7 @@ export function buildExtensionMail(
     "ballot-extended",
     toMailId(`ballot-extended-${session.id}-${number}-${voter.personId}`),
     voter,
-    messages.extended.subject(formatShortDate(toLocalDate(to)), session.title),
+    messages.extended.subject(formatShortDate(toLocalDate(to)), session),
     [
       paragraph(messages.extended.intro(before, after)),
       ...(lostSeconds === undefined ? [] : [paragraph(messages.extended.outage(lostSeconds / 60))]),

@@ -68,6 +68,10 @@ it("carries a deputy over to the second round, where the member can still revoke
   expect(second.filter(({ kind }) => kind === "deputy-asked").map(({ to }) => to.email)).toEqual(
     expect.arrayContaining(["thay@an-kon-tum.example", "thay@an-lam-dong.example", "thay@an-dak-nong.example"]),
   );
+  expect(second.find(({ kind }) => kind === "deputy-asked")).toMatchObject({
+    subject: expect.stringMatching(/^Cần bỏ phiếu thay vòng 2, /u),
+    text: expect.stringContaining("Đây là vòng 2"),
+  });
   const toMember = second.find(({ to }) => to.personId === "an-lam-dong");
   expect(toMember?.text).toContain("Thay tiếp tục bỏ phiếu thay ông/bà");
 
