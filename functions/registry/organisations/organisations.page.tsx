@@ -48,6 +48,7 @@ export function OrganisationsPage(props: Props) {
   const listUrl = `${routes.registryOrganisations()}?${new URLSearchParams({ province }).toString()}`;
   const messages = organisationMessages[language];
 
+  const isPaged = next !== undefined || isLaterPage;
   const isSharedName = (name: string) => found.filter((unit) => unit.name === name).length > 1;
 
   return (
@@ -84,7 +85,7 @@ export function OrganisationsPage(props: Props) {
       </FilterRow>
       {found.length > 0 && found.length < total && <p role="status">{messages.more}</p>}
       <DataTable
-        caption={next !== undefined || isLaterPage ? messages.part(found.length) : messages.count(found.length, total)}
+        caption={`${province}: ${isPaged ? messages.part(found.length) : messages.count(found.length, total)}`}
         columns={[
           { key: "name", title: messages.name },
           { key: "contact", title: messages.contact },
