@@ -4,7 +4,7 @@ import { buildMailsForRevisers } from "#functions/nominations/dossier/recipients
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { step } from "#functions/serving/step.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
-import { hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
+import { hasLostDossiers } from "#schemas/rules/ended-unit.rules.ts";
 import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { AwaitRevisionInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -39,7 +39,7 @@ export async function awaitRevision(
 
   // The sweep ends the dossier or gives it to a successor, and sends the email that is true then.
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
-  if (unit && hasUnitEnded(unit, toLocalDate(deps.clock.now()))) return { parked: true };
+  if (unit && hasLostDossiers(unit, toLocalDate(deps.clock.now()))) return { parked: true };
 
   const mails = await buildMailsForRevisers(deps, nomination, (facts) => returnedMail({ ...facts, unit }, input.visit));
   if (isEarlyTimeout(nomination, stage, deps.clock.now())) {

@@ -2,6 +2,7 @@ import { findLastDay } from "#functions/nominations/achievement-report/assisted-
 import {
   amendmentMessages,
   describeLapse,
+  describeUnitEnd,
   formatCurrentEnding,
   nominationMessages,
 } from "#functions/nominations/dossier/nomination.messages.ts";
@@ -49,6 +50,9 @@ export function StatusSummary(view: NominationView) {
     return (
       <Notice kind="warning" title={missedSeasonMessages[language].unitEnded}>
         <p>{formatObstacle(view.ownerEnded, language)}</p>
+        {view.nomination.state === "returned" && view.owner.dossiersKeptUntil !== undefined && (
+          <p>{describeUnitEnd(view.owner, language)}</p>
+        )}
       </Notice>
     );
 

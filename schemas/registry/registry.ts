@@ -51,6 +51,8 @@ export const Organisation = Validity.extend({
   predecessors: z.array(Slug).default([]),
   /** For a unit that has ended: the successor that lists it in `predecessors`. */
   mergedInto: Slug.optional(),
+  /** For a unit whose last day was entered while it had open dossiers: none ends or passes on before this day is over. */
+  dossiersKeptUntil: LocalDate.optional(),
   /** For a merged alliance: all its records have been transferred to its successor. */
   followed: z.boolean().optional(),
   /** Fictional demo data, labelled as such on pages. */

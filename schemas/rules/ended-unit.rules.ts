@@ -11,3 +11,12 @@ export const hasEndedWithUnit = ({ ending, endingReason }: Pick<Nomination, "end
 /** An alliance ends only by a merger of provinces, which moves all its dossiers. */
 export const hasUnitEnded = ({ kind, until }: Pick<Organisation, "kind" | "until">, today: LocalDate): boolean =>
   kind !== "provincial-alliance" && until !== undefined && until < today;
+
+/** The time in which a mistaken last day can be cleared before it costs a returned dossier. */
+export const workingDaysToClearLastDay = 3;
+
+/** Whether a unit's returned dossiers now pass to its successor, or end. */
+export const hasLostDossiers = (
+  unit: Pick<Organisation, "dossiersKeptUntil" | "kind" | "until">,
+  today: LocalDate,
+): boolean => hasUnitEnded(unit, today) && (unit.dossiersKeptUntil ?? "") < today;

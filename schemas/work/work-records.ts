@@ -33,7 +33,7 @@ export type DossierRecord<Item extends ListedNomination = ListedNomination> = {
   readonly nomination: Item;
   readonly stage?: StageRecord | undefined;
   readonly season?: Season | undefined;
-  /** Loaded for a draft. */
+  /** Loaded for a draft or a returned dossier. */
   readonly owner?: Organisation | undefined;
   /** It is a draft for an award that its nominee already holds. */
   readonly isAwardHeld?: boolean | undefined;

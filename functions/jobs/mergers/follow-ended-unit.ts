@@ -9,7 +9,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
-import { endedUnitReason, hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
+import { endedUnitReason, hasLostDossiers, hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { dossierPassedMail } from "./merged.mails.ts";
 import { mergerReason } from "./transfer-merged.ts";
@@ -28,7 +28,7 @@ export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nominatio
 
   const now = deps.clock.now();
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
-  if (!unit || !hasUnitEnded(unit, toLocalDate(now))) return nomination;
+  if (!unit || !hasLostDossiers(unit, toLocalDate(now))) return nomination;
 
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (!stage || stage.answer) return nomination;

@@ -79,7 +79,7 @@ export function findEditingDue(dossier: DossierRecord, now: Instant): Instant | 
   return due >= now ? due : undefined;
 }
 
-/** A dissolved or merged unit's drafts can no longer be submitted. */
+/** A dissolved or merged unit's dossiers can no longer be submitted. */
 export const hasOwnerEnded = ({ owner }: DossierRecord, now: Instant): boolean =>
   owner !== undefined && unitObstacles(owner, toLocalDate(now)).length > 0;
 

@@ -27,6 +27,8 @@ export const nominationMessages = defineMessages({
     lapsesAfter: (day: string) => `Nếu đến hết ${day} vẫn chưa nộp lại, đề nghị hết hạn và không được xét tiếp.`,
     unitEndsAfter: (day: string, hasSuccessor: boolean) =>
       `Theo danh bạ, đơn vị chỉ hoạt động đến hết ${day}. Nếu đến lúc đó vẫn chưa nộp lại, ${hasSuccessor ? "đơn vị nhận sáp nhập làm tiếp hồ sơ" : "đề nghị kết thúc"}.`,
+    keptAfterUnitEnds: (day: string, keptUntil: string, hasSuccessor: boolean) =>
+      `Theo danh bạ, đơn vị chỉ hoạt động đến hết ${day}, và sau đó không nộp lại được. Hồ sơ được trả lại vẫn được giữ đến hết ${keptUntil}, rồi ${hasSuccessor ? "chuyển sang đơn vị nhận sáp nhập" : "kết thúc"}. Nếu ngày hoạt động cuối cùng bị ghi nhầm, xin báo ngay cho Liên minh HTX tỉnh.`,
     lapse: {
       byUnit: "Hồ sơ được trả lại để bổ sung, nhưng không được nộp lại kịp, nên không được xét tiếp.",
       byOthers: "Nơi xét quá hạn lâu mà chưa có kết quả, nên hồ sơ không được xét tiếp. Việc này không do đơn vị.",
@@ -184,6 +186,8 @@ export const nominationMessages = defineMessages({
     lapsesAfter: (day) => `Unless it is submitted again by the end of ${day}, the nomination lapses.`,
     unitEndsAfter: (day, hasSuccessor) =>
       `According to the registry, the unit’s last day is ${day}. Unless the dossier is submitted again by then, ${hasSuccessor ? "its successor takes it over" : "the nomination ends"}.`,
+    keptAfterUnitEnds: (day, keptUntil, hasSuccessor) =>
+      `According to the registry, the unit’s last day is ${day}, after which it cannot resubmit. A returned dossier is kept until the end of ${keptUntil}, and then ${hasSuccessor ? "passes to the unit that takes over" : "ends"}. If that last day is a mistake, tell the provincial alliance at once.`,
     lapse: {
       byUnit: "The dossier was returned, and was not submitted again in time.",
       byOthers: "Those who had to consider it gave no result in time. The unit did not cause this.",
@@ -400,11 +404,21 @@ export function describeLastChance(
   unit: Organisation | undefined,
   language: Language,
 ): string | undefined {
-  const { lapsesAfter, unitEndsAfter } = nominationMessages[language];
   const lapseDay = findLapseDay(nomination);
   if (lapseDay === undefined) return undefined;
 
-  return unit?.until !== undefined && hasUnitEnded(unit, lapseDay)
-    ? unitEndsAfter(formatLongDate(unit.until, language), unit.mergedInto !== undefined)
-    : lapsesAfter(formatLongDate(lapseDay, language));
+  const ofUnit = unit && hasUnitEnded(unit, lapseDay) ? describeUnitEnd(unit, language) : undefined;
+  return ofUnit ?? nominationMessages[language].lapsesAfter(formatLongDate(lapseDay, language));
+}
+
+/** Says what a unit's last day means for a returned dossier. It is true before and after that day. */
+export function describeUnitEnd(unit: Organisation, language: Language): string | undefined {
+  const { unitEndsAfter, keptAfterUnitEnds } = nominationMessages[language];
+  const { until, dossiersKeptUntil = "", mergedInto } = unit;
+  if (until === undefined) return undefined;
+
+  const [lastDay, hasSuccessor] = [formatLongDate(until, language), mergedInto !== undefined];
+  return dossiersKeptUntil > until
+    ? keptAfterUnitEnds(lastDay, formatLongDate(dossiersKeptUntil, language), hasSuccessor)
+    : unitEndsAfter(lastDay, hasSuccessor);
 }

@@ -47,9 +47,10 @@ function askRevisers(nomination: ListedNomination) {
 
 /** A return is emailed at once, so the digest only reminds of it. */
 export function revisionWork(
-  { nomination, stage, season }: DossierRecord,
+  dossier: DossierRecord,
   now: Instant,
-): Obligation<"pendingSubmission" | "revision" | "revisionWithoutPlace">[] {
+): Obligation<"endedUnitDraft" | "pendingSubmission" | "revision" | "revisionWithoutPlace">[] {
+  const { nomination, stage, season } = dossier;
   if (nomination.state !== "returned" || stage?.kind !== "revision" || stage.answer) return [];
   const revision = {
     ...aboutStage({ nomination, season }, now),
@@ -59,7 +60,10 @@ export function revisionWork(
   } as const;
   if (isWaiting(nomination.press))
     return [{ ...revision, blockedBy: "system" }, optionalWork("pendingSubmission", nomination)];
-  if (lacksPlace(nomination)) return [{ ...revision, kind: "revisionWithoutPlace", digest: "never", isOptional: true }];
+
+  const unasked = { ...revision, digest: "never", isOptional: true } as const;
+  if (hasOwnerEnded(dossier, now)) return [{ ...unasked, kind: "endedUnitDraft", deadline: undefined }];
+  if (lacksPlace(nomination)) return [{ ...unasked, kind: "revisionWithoutPlace" }];
   return [revision];
 }
 

@@ -155,7 +155,7 @@ async function loadListedPeople(
   return { people, formerOwners };
 }
 
-/** A unit cannot end while it has nominations in progress. */
+/** Only a unit's own page ends it while it has nominations in progress, because that page names them. */
 async function findBusyUnitCells(deps: StageUnitsDeps, changes: readonly RowChange[]): Promise<InvalidSheetCell[]> {
   const ended = changes.filter(({ effect }) => effect === "ended");
   const busy = await mapInBatches(ended, ({ organisation }) => hasNominationsInProgress(deps, organisation.id));

@@ -24,8 +24,10 @@ const dependencies = [
   providers.clock,
   providers.decisions,
   providers.hasher,
+  providers.mailer,
   providers.mailRecords,
   providers.nominations,
+  providers.publicUrl,
   providers.registry,
   providers.sessions,
 ];
@@ -76,7 +78,8 @@ async function serveOrganisation(deps: EditOrganisationDeps, request: Organisati
       if (result.outcome === "saved") return `${routes.registryOrganisation(result.id)}?said=${result.notice}`;
 
       const form = withErrors(posted, result.errors);
-      return htmlReply(pageContext, OrganisationPage, { ...pageProps, form, duplicate: result.duplicate }, 422);
+      const { duplicate, openDossiers } = result;
+      return htmlReply(pageContext, OrganisationPage, { ...pageProps, form, duplicate, openDossiers }, 422);
     },
   });
 }

@@ -3,6 +3,7 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
@@ -73,12 +74,14 @@ export function managerActor(viewer: Viewer): Actor {
   return seat ? actorFromSeat(seat) : { kind: "system" };
 }
 
-/**
- * Returns whether a unit has submitted nominations still in progress, which prevents ending it. Drafts do not count.
- */
-export async function hasNominationsInProgress(
+/** Lists a unit's submitted nominations that have no result yet. */
+export async function listNominationsInProgress(
   { nominations }: Pick<Deps, "nominations">,
   id: string,
-): Promise<boolean> {
-  return (await nominations.listAllByOwner(id)).some(({ state }) => state === "in-stage" || state === "returned");
+): Promise<Nomination[]> {
+  return (await nominations.listAllByOwner(id)).filter(({ state }) => state === "in-stage" || state === "returned");
+}
+
+export async function hasNominationsInProgress(deps: Pick<Deps, "nominations">, id: string): Promise<boolean> {
+  return (await listNominationsInProgress(deps, id)).length > 0;
 }

@@ -10,14 +10,18 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormField, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { linkMessages } from "#functions/platform/messages/links.messages.ts";
+import { abridgeList } from "#functions/platform/messages/long-list.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat, mayWriteForUnit } from "#functions/platform/pure/permissions.ts";
 import { type LocatedDossier, LocatedTable } from "#functions/work/located/located.page.tsx";
+import { shortAwardName } from "#schemas/catalogue/awards.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { type CampaignYear } from "#schemas/registry/pledge.ts";
 import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { workingDaysToClearLastDay } from "#schemas/rules/ended-unit.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../registry.messages.ts";
@@ -50,6 +54,8 @@ type Props = {
   readonly notice?: "added" | "appointed" | "ended" | "held" | "kept" | undefined;
   /** An existing unit with the same registration number or a similar name. */
   readonly duplicate?: DuplicateUnit | undefined;
+  /** The dossiers that the posted last day touches. */
+  readonly openDossiers?: readonly Nomination[] | undefined;
 };
 
 /** Renders one unit: its role holders and the form that adds or corrects it. */
@@ -151,7 +157,10 @@ function RoleHoldersSection({ people, existing }: Props & { existing: Organisati
   );
 }
 
-function OrganisationFields({ existing, form, duplicate }: Props) {
+/** Each is shown once the form has met its case. */
+const askedTicks = ["distinct", "despiteDossiers"];
+
+function OrganisationFields({ existing, form, duplicate, openDossiers }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = organisationMessages[language];
@@ -170,7 +179,7 @@ function OrganisationFields({ existing, form, duplicate }: Props) {
           : { href: routes.registryOrganisations(), label: messages.back }
       }
     >
-      <FormFields form={form} names={Object.keys(form.fields).filter((name) => name !== "distinct")} />
+      <FormFields form={form} names={Object.keys(form.fields).filter((name) => !askedTicks.includes(name))} />
       {duplicate && (
         <Notice kind="warning" title={messages.listed(duplicate.unit.name)}>
           <p>{describeUnit(duplicate.unit, language)}</p>
@@ -179,6 +188,29 @@ function OrganisationFields({ existing, form, duplicate }: Props) {
       {((duplicate !== undefined && duplicate.by !== "number") || form.input.has("distinct")) && (
         <FormField form={form} name="distinct" />
       )}
+      {openDossiers && <OpenDossiersNotice dossiers={openDossiers} />}
+      {existing && (openDossiers !== undefined || form.input.has("despiteDossiers")) && (
+        <FormField form={form} name="despiteDossiers" />
+      )}
     </ConfirmStep>
+  );
+}
+
+function OpenDossiersNotice({ dossiers }: { readonly dossiers: readonly Nomination[] }) {
+  const { language } = usePageContext();
+  const messages = organisationMessages[language].openDossiers;
+  const lines = dossiers.map(({ nominee, award, state }) =>
+    messages.line(nominee.name, shortAwardName(award)[language], state === "returned"),
+  );
+  return (
+    <Notice kind="warning" title={messages.title(dossiers.length)}>
+      <ul>
+        {abridgeList(lines, language).map((line) => (
+          <li>{line}</li>
+        ))}
+      </ul>
+      <p>{messages.goOn}</p>
+      <p>{messages.returned(workingDaysToClearLastDay)}</p>
+    </Notice>
   );
 }

@@ -72,6 +72,7 @@ export function organisationForm(language: Language, provinces: readonly string[
         !isNew,
         field.optional(field.note({ label: messages.successor, hint: messages.successorHint, maxChars: 200 })),
       ),
+      despiteDossiers: field.when(!isNew, field.checkbox({ label: messages.openDossiers.accept })),
       reason: field.when(
         !isNew,
         reasonField({

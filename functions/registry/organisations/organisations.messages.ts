@@ -71,6 +71,15 @@ export const organisationMessages = defineMessages({
     listed: (name: string) => `Đã có trong danh bạ: ${name}`,
     distinct: "Đây là một đơn vị khác",
     distinctHint: "Hai đơn vị có hồ sơ và khen thưởng riêng.",
+    openDossiers: {
+      title: (count: number) => `Đơn vị còn ${count} hồ sơ chưa có kết quả`,
+      line: (name: string, award: string, isReturned: boolean) =>
+        `${name}, ${award}: ${isReturned ? "được trả lại để bổ sung" : "đang xét"}`,
+      goOn: "Hồ sơ đang xét vẫn được xét tiếp. Sau ngày hoạt động cuối cùng, người xét được báo là đơn vị đã ngừng hoạt động.",
+      returned: (days: number) =>
+        `Sau ngày đó, hồ sơ được trả lại sẽ chuyển sang đơn vị nhận sáp nhập, hoặc kết thúc nếu không có đơn vị nào nhận. Việc này chờ ít nhất ${days} ngày làm việc kể từ hôm nay, nên nếu ghi nhầm thì còn kịp xóa ngày. Cán bộ lập hồ sơ của đơn vị được báo ngay qua thư.`,
+      accept: "Vẫn ghi ngày hoạt động cuối cùng, dù đơn vị còn hồ sơ chưa có kết quả",
+    },
     notices: {
       added: "Đã thêm đơn vị",
       kept: "Đã lưu thay đổi",
@@ -100,7 +109,7 @@ export const organisationMessages = defineMessages({
       numberTaken: "Đã có đơn vị mang mã số này trong tỉnh; hãy mở đơn vị đó ở cuối trang",
       circle: (name: string) =>
         `${name} đã được ghi là sáp nhập vào đơn vị này. Nếu ghi ngược, xin sửa ở trang của đơn vị đó trước`,
-      busy: "Đơn vị còn hồ sơ đang xét; chờ có kết quả hoặc rút hồ sơ trước",
+      openDossiers: "Đơn vị còn hồ sơ chưa có kết quả; xin xem các hồ sơ đó ở cuối trang, rồi đánh dấu ô xác nhận",
     },
   },
   en: {
@@ -172,6 +181,14 @@ export const organisationMessages = defineMessages({
     listed: (name: string) => `Already registered: ${name}`,
     distinct: "This is a different unit",
     distinctHint: "Each keeps its own nominations and awards.",
+    openDossiers: {
+      title: (count) => `The unit has ${withCount(count, "dossier")} without a result`,
+      line: (name, award, isReturned) => `${name}, ${award}: ${isReturned ? "returned" : "being considered"}`,
+      goOn: "A dossier that is being considered goes on. After the last day, its judges are told that the unit has ended.",
+      returned: (days) =>
+        `After that day, a returned dossier passes to the unit that takes over, or ends if there is none. That waits at least ${days} working days from today, so a mistaken date can still be cleared. The unit’s officers are emailed at once.`,
+      accept: "Record the last day although the unit has dossiers without a result",
+    },
     notices: {
       added: "The unit was added",
       kept: "The changes were saved",
@@ -201,7 +218,8 @@ export const organisationMessages = defineMessages({
       numberTaken: "A unit in the province has this number; open it from the bottom of the page",
       circle: (name: string) =>
         `${name} is recorded as merged into this unit. If that is the wrong way round, correct its page first`,
-      busy: "The unit has nominations in progress; wait for them to finish or withdraw them first",
+      openDossiers:
+        "The unit has dossiers without a result; read about them at the bottom of the page, then tick the box",
     },
   },
 });

@@ -1,7 +1,9 @@
 import type { FieldMessages, StateOf, Values } from "#functions/platform/forms/form.rules.ts";
-import { readGuard } from "#functions/platform/request-cache.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { SubmitCount } from "#functions/ports/nominations/nominations.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
+import type { Mail } from "#schemas/messaging/mail.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -9,13 +11,14 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import { listDuplicateUnits } from "./duplicate-units.ts";
+import { buildLastDayMails, type LastDayDeps, loadLastDayEffects } from "./last-day.ts";
 import { loadSuccessors } from "./load-successors.ts";
-import { hasNominationsInProgress, managerActor } from "./managed-provinces.ts";
+import { managerActor } from "./managed-provinces.ts";
 import { type organisationForm, toOrganisationDetails, withNewName } from "./organisation.rules.ts";
 import { organisationMessages } from "./organisations.messages.ts";
 import { findSuccessor, withSuccessorLinks } from "./successor.ts";
 
-type SaveDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "registry">;
+type SaveDeps = LastDayDeps & Pick<Deps, "mailer">;
 type SaveRequest = Pick<SignedInRequest, "form" | "pageContext" | "viewer">;
 type FormFields = StateOf<typeof organisationForm>["fields"];
 type DuplicateUnit = Awaited<ReturnType<typeof listDuplicateUnits>>[number];
@@ -30,6 +33,8 @@ type Refusal = {
   readonly outcome: "refused";
   readonly errors: FieldMessages<FormFields>;
   readonly duplicate?: DuplicateUnit;
+  /** The dossiers that the last day touches, and for which the form needs its tick. */
+  readonly openDossiers?: readonly Nomination[];
 };
 
 type SaveResult = Refusal | { readonly outcome: "saved"; readonly id: string; readonly notice: "added" | "kept" };
@@ -43,7 +48,7 @@ export async function saveOrganisation(
 ): Promise<SaveResult> {
   const { errors } = organisationMessages[request.pageContext.language];
   const today = toLocalDate(deps.clock.now());
-  const { reason = "", heir: successorQuery = "" } = values;
+  const { heir: successorQuery = "" } = values;
 
   const details = readDetails(request, values, existing);
   const { organisation, isAlreadyAdded } = existing
@@ -67,9 +72,39 @@ export async function saveOrganisation(
   if (isNewSuccessor && (await loadSuccessors(deps, successor)).some(({ id }) => id === organisation.id))
     return { outcome: "refused", errors: { heir: errors.circle(successor.name) } };
 
-  const organisations = withSuccessorLinks(organisation, successor, previousSuccessor);
+  return saveCheckedUnit(deps, request, values, { existing, previousSuccessor, organisation, successor });
+}
+
+type CheckedUnit = StoredUnit & {
+  readonly organisation: Organisation;
+  readonly successor: Organisation | undefined;
+};
+
+/** A new last day needs a tick while the unit has nominations in progress. */
+async function saveCheckedUnit(
+  deps: SaveDeps,
+  request: SaveRequest,
+  { despiteDossiers, reason = "" }: Values<FormFields>,
+  { existing, previousSuccessor, organisation, successor }: CheckedUnit,
+): Promise<SaveResult> {
+  const { errors } = organisationMessages[request.pageContext.language];
+  const { dossiers, dossiersKeptUntil, seenSubmitCount } = await loadLastDayEffects(deps, existing, organisation);
+  if (organisation.until !== undefined && dossiers.length > 0 && !despiteDossiers)
+    return { outcome: "refused", errors: { despiteDossiers: errors.openDossiers }, openDossiers: dossiers };
+
+  const edited = { ...organisation, ...(dossiersKeptUntil !== undefined && { dossiersKeptUntil }) };
+  const organisations = withSuccessorLinks(edited, successor, previousSuccessor);
   const successors = [successor, previousSuccessor].filter((unit) => unit !== undefined);
-  return storeEdit(deps, request, { existing, organisation, organisations, successors, reason });
+  const mails = await buildLastDayMails(deps, organisations[0] ?? edited, dossiers);
+  return storeEdit(deps, request, {
+    existing,
+    organisation,
+    organisations,
+    successors,
+    reason,
+    seenSubmitCount,
+    mails,
+  });
 }
 
 type UnitEdit = {
@@ -80,23 +115,16 @@ type UnitEdit = {
   /** Those successors as they were read. */
   readonly successors: readonly Organisation[];
   readonly reason: string;
+  readonly seenSubmitCount: SubmitCount | undefined;
+  readonly mails: readonly Mail[];
 };
 
-/** Refuses a new last day for a unit that has nominations in progress. */
 async function storeEdit(
-  deps: SaveDeps,
-  { pageContext, viewer }: SaveRequest,
-  { existing, organisation, organisations, successors, reason }: UnitEdit,
+  { mailer, registry }: SaveDeps,
+  { viewer }: SaveRequest,
+  { existing, organisation, organisations, successors, reason, seenSubmitCount, mails }: UnitEdit,
 ): Promise<SaveResult> {
-  const { registry, nominations } = deps;
-  const { id, name, until } = organisation;
-
-  // The count is read before the check, so that the write fails on any submission that the check misses.
-  const hasNewLastDay = until !== undefined && until !== existing?.until;
-  const seenSubmitCount = hasNewLastDay ? await readGuard(() => nominations.getSubmitCount(id)) : undefined;
-  if (seenSubmitCount && (await hasNominationsInProgress(deps, id)))
-    return { outcome: "refused", errors: { until: organisationMessages[pageContext.language].errors.busy } };
-
+  const { id, name } = organisation;
   const saved = { outcome: "saved", id, notice: existing ? "kept" : "added" } as const;
   const isUnchanged = existing && canonicalJson(organisations[0] ?? {}) === canonicalJson(existing);
   if (isUnchanged) return saved;
@@ -111,10 +139,12 @@ async function storeEdit(
         for (const unit of successors) await assertUnchanged(unit, () => registry.findOrganisation(unit.id))();
       },
       seenSubmitCount,
+      mails,
       actor: managerActor(viewer),
       facts: { name, organisation: id, reason, ...(formerKind && { formerKind }) },
     },
   );
+  await mailer.sendQueued(...mails);
   return saved;
 }
 

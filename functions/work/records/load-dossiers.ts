@@ -52,8 +52,11 @@ export async function loadDossiers<Item extends ListedNomination>(
     if (nomination.state === "closed") return { nomination };
     if (waitsForAnswer(nomination)) {
       // A review or a revision needs its season only for the council's day.
-      const season = hasCouncilVote(nomination.route) ? await shared.findSeason(nomination.seasonId) : undefined;
-      return { nomination, season };
+      const [season, owner] = await Promise.all([
+        hasCouncilVote(nomination.route) ? shared.findSeason(nomination.seasonId) : undefined,
+        nomination.state === "returned" ? deps.registry.findOrganisation(nomination.ownerId) : undefined,
+      ]);
+      return { nomination, season, owner };
     }
 
     const { season, owner, vote, decision } = await loadRelatedRecords(deps, shared, nomination);

@@ -19,10 +19,12 @@ import { submitNomination } from "#functions/nominations/submit/submit-nominatio
 import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
+import { addSeconds } from "#schemas/values/dates.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aPerson, aTerm } from "#test/support/a-person.ts";
@@ -225,7 +227,7 @@ describe("a dossier that its unit submitted on its last day", () => {
     });
   });
 
-  it("blocks only a change of the unit's last day", async () => {
+  it("asks for a tick only at a change of the unit's last day", async () => {
     await editUnit("htx-po-ko", lastDay);
     await deps.nominate(1);
 
@@ -234,6 +236,86 @@ describe("a dossier that its unit submitted on its last day", () => {
 
     expect([moved.status, phoned.status]).toEqual([422, 303]);
     expect((await deps.registry.findOrganisation("htx-po-ko"))?.phone).toBe("0905 123 456");
+  });
+});
+
+describe("a unit that is ended while it has open dossiers", () => {
+  // Entered on Monday 10 October, so its dossiers are kept through Thursday.
+  const dissolved = { until: "2022-10-07", despiteDossiers: "yes" };
+  const listTaskKinds = async () => (await loadTasks(deps, signedInAs("hoa"))).rows.map(({ kind }) => kind);
+
+  beforeEach(async () => {
+    await deps.nominate(1);
+    await deps.nominate(2);
+    await returnDossier();
+  });
+
+  it("is shown them first, and nothing is stored", async () => {
+    const page = parsePage(await withoutWrites(deps, () => editUnit("htx-po-ko", { until: dissolved.until })));
+
+    expect(page.status).toBe(422);
+    expect(page.text).toMatch(/còn 2 hồ sơ chưa có kết quả.*: được trả lại để bổ sung/u);
+  });
+
+  it("has its officers emailed at once, also if the form arrives twice", async () => {
+    await editUnit("htx-po-ko", dissolved);
+    expect((await editUnit("htx-po-ko", dissolved)).status).toBe(303);
+
+    const notices = listMailsTo("hoa").filter(({ kind }) => kind === "notice");
+    expect(notices.map(({ text, mayWait }) => [text.replaceAll(/\s+/gu, " "), mayWait])).toEqual([
+      [expect.stringContaining("được giữ đến hết thứ Năm, 13/10/2022, rồi kết thúc"), undefined],
+    ]);
+  });
+
+  it("is not asked for a correction that it cannot submit", async () => {
+    await editUnit("htx-po-ko", dissolved);
+
+    expect(await listTaskKinds()).toEqual(["endedUnitDraft"]);
+    const page = parsePage(await showDossier(deps, aSignedInRequest(signedInAs("hoa"), { params: { id } })));
+    expect(page.text).toContain("được giữ đến hết thứ Năm, 13/10/2022");
+  });
+
+  it("loses the returned one after three working days, while the other goes on with a mark", async () => {
+    await editUnit("htx-po-ko", dissolved);
+    await editUnit("htx-po-ko", { until: dissolved.until, phone: "0905 123 456" });
+
+    await sweepOn("10-13");
+    expect((await deps.stage(1, 2)).answer).toBeUndefined();
+    await sweepOn("10-14");
+
+    expect([(await deps.stage(1, 2)).answer, (await deps.stage(2)).answer]).toEqual([{ outcome: "lapsed" }, undefined]);
+    expect((await deps.nomination(2)).noted).toContainEqual({ kind: "unit-ended", until: dissolved.until });
+  });
+
+  it("passes the returned one to its successor only then", async () => {
+    await editUnit("htx-po-ko", { ...dissolved, heir: names["htx-moi"] });
+
+    await sweepOn("10-13");
+    expect((await deps.nomination(1)).ownerId).toBe("htx-po-ko");
+    await sweepOn("10-14");
+    expect((await deps.nomination(1)).ownerId).toBe("htx-moi");
+  });
+
+  it("keeps everything if the date is cleared in time, and is told so", async () => {
+    await editUnit("htx-po-ko", dissolved);
+    await sweepOn("10-13");
+    await editUnit("htx-po-ko", { until: "" });
+    await sweepOn("10-14");
+
+    expect(await listTaskKinds()).toContain("revision");
+    expect((await deps.nomination(2)).noted).not.toContainEqual(expect.objectContaining({ kind: "unit-ended" }));
+    expect(listMailsTo("hoa").map(({ subject }) => subject)).toContain("Danh bạ ghi đơn vị vẫn hoạt động: HTX Pô Kô");
+  });
+
+  it("is not late with a correction whose deadline passes meanwhile", async () => {
+    const { due = "" } = await deps.nomination(1);
+    deps.setNow(due);
+    await editUnit("htx-po-ko", dissolved);
+
+    deps.setNow(addSeconds(due, 3600));
+    await sweepDeadlines(deps);
+
+    expect((await deps.stage(1, 2)).escalations).toBe(0);
   });
 });
 

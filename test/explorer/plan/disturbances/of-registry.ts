@@ -75,14 +75,14 @@ export const ofRegistry: Disturbances = {
   "merge units": [
     2,
     ({ world, chooser, unitId, reviewer, day }) => {
-      // A unit cannot end while one of its dossiers is under way.
       const busy = listWaiting(world).flatMap(({ kind, unitIds }) => (kind === "nomination" ? unitIds : []));
-      const units = chooser.order("units", unitsOf(world, unitId), byId, ({ id }) => (id === unitId ? 100 : 1));
-      const ending = units.find(({ id }) => !busy.includes(id));
-      const heir = units.find((unit) => unit !== ending);
+      // Most can go wrong for a unit whose dossier is under way.
+      const weigh = ({ id }: { id: string }) => (id === unitId ? 100 : 1) * (busy.includes(id) ? 20 : 1);
+      const [ending, heir] = chooser.order("units", unitsOf(world, unitId), byId, weigh);
       const fields = {
         until: day(chooser.integer("until", -1, 0)),
         heir: [chooser.chance("dissolved", 0.3) ? "" : (heir?.name ?? "")],
+        despiteDossiers: ["yes"],
       };
       return ending && [send(reviewer, `/registry/organisations/${ending.id}`, fields)];
     },

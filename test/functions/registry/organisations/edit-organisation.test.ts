@@ -179,10 +179,10 @@ describe("a provincial reviewer managing the province's cooperatives", () => {
     expect(await awards()).toEqual([]);
   });
 
-  it("cannot end one with dossiers in progress", async () => {
+  it("is asked before ending one with dossiers in progress", async () => {
     const fields = { kind: "cooperative", name: "HTX Pô Kô", place: "", until: "2022-10-31", reason: "Giải thể" };
     await deps.nominate(1, { ownerId: "htx-po-ko" });
-    expect(String((await requestOrganisation(fields, "htx-po-ko")).body)).toContain("còn hồ sơ đang xét");
+    expect(String((await requestOrganisation(fields, "htx-po-ko")).body)).toContain("còn 1 hồ sơ chưa có kết quả");
     expect((await requestOrganisation({ ...fields, name: "HTX khác" }, "htx-khac")).status).toBe(303);
   });
 

@@ -59,7 +59,7 @@ it("does not end a unit that submits at that instant", async () => {
   const saveEdit = overtakenBy(submit, deps.registry.saveEdit);
   const reply = await endUnit({ ...deps, registry: { ...deps.registry, saveEdit } });
   expect(await loadOutcome()).toEqual({ dossier: "in-stage", until: undefined });
-  expect(String(reply.body)).toContain("còn hồ sơ đang xét");
+  expect(String(reply.body)).toContain("còn 1 hồ sơ chưa có kết quả");
 });
 
 it("does not submit for a unit that is ended at that instant", async () => {
