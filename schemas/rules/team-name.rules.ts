@@ -19,7 +19,11 @@ const staffWords = [
   "và",
 ].join("|");
 
-const leadingStaffWords = new RegExp(`^(?:(?:${staffWords}|${normaliseForSearch(staffWords)})[\\s,:&\\p{Pd}]+)+`, "iu");
+/** "Và" and "Va" are family names too. */
+const leadingStaffWords = new RegExp(
+  `^(?!v[àa] )(?:(?:${staffWords}|${normaliseForSearch(staffWords)})[\\s,:&\\p{Pd}]+)+`,
+  "iu",
+);
 
 export const withoutStaffWords = (name: string): string => name.normalize("NFC").replace(leadingStaffWords, "");
 

@@ -1,4 +1,6 @@
 import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
+import { markTitles } from "#functions/nominations/awardee-rows/person-cell.rules.ts";
+import { listUnitQuestions, mapAnsweredRows } from "#functions/nominations/awardee-rows/unit-questions.rules.ts";
 import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -36,11 +38,15 @@ export async function listOwnLists(
 
 /** Builds the list that an upload would add, with its open questions and the rows that it leaves out. */
 export async function planList(deps: PlanDeps, upload: Upload) {
-  const { alliance, lists, rows, answers, by, language } = upload;
+  const { alliance, lists, answers, by, language } = upload;
   const at = deps.clock.now();
   const today = toLocalDate(at);
-  const units = await loadAllUnits(deps, alliance);
+  const units = [...(await loadAllUnits(deps, alliance)), alliance];
   const findUnits = createUnitFinder(alliance, units);
+  const asked = listUnitQuestions(upload.rows, { units, findUnits, answers, sha256: deps.hasher });
+  const unitQuestions = asked.filter(({ choices }) => choices.length > 0);
+  const answered = mapAnsweredRows(unitQuestions, findUnits);
+  const rows = markTitles(upload.rows.map((row) => answered.get(row) ?? row));
   const { questions, valid, leftOut } = checkRows(rows, { findUnits, answers, language, today, sha256: deps.hasher });
 
   // Two uploads that saw the same lists get one id, so the second fails to save and is checked again.
@@ -76,7 +82,7 @@ export async function planList(deps: PlanDeps, upload: Upload) {
     version: 0,
   };
   const inFileOrder = [...leftOut, ...known].toSorted((a, b) => rows.indexOf(a.row) - rows.indexOf(b.row));
-  return { list, previewDigest, units: [...units, alliance], questions, ticks, leftOut: inFileOrder };
+  return { list, previewDigest, units, unitQuestions, questions, ticks, leftOut: inFileOrder };
 }
 
 /** Identifies a form that saves a list: the preview that it comes from, and the rows that it ticks. */

@@ -1,3 +1,6 @@
+import { unitQuestionMessages } from "#functions/nominations/awardee-rows/unit-questions.messages.ts";
+import { UnitQuestionField } from "#functions/nominations/awardee-rows/unit-questions.page.tsx";
+import type { UnitQuestion } from "#functions/nominations/awardee-rows/unit-questions.rules.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { TableNotes } from "#functions/platform/components/documents/spreadsheet.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
@@ -6,7 +9,7 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { getAward, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
-import type { AwardList, ReadRegister } from "#schemas/earlier-awards/award-list.ts";
+import type { AwardList, ReadRegister, WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { LeftOutRow, WordingQuestion } from "./check-rows.rules.ts";
 import { ListedAwards } from "./listed-awards.page.tsx";
@@ -21,6 +24,7 @@ type Props = {
   readonly register: ReadRegister;
   readonly list: AwardList;
   readonly units: readonly Organisation[];
+  readonly unitQuestions: readonly UnitQuestion<WrittenAward>[];
   readonly questions: readonly WordingQuestion[];
   readonly leftOut: readonly LeftOutRow[];
   readonly ticks: readonly Tick[];
@@ -31,12 +35,13 @@ type Props = {
   readonly marksUnanswered: boolean;
 };
 
-/** Asks about each wording, and then shows what would be recorded. Both steps list the rows that are left out. */
+/** Asks about each unknown unit and each wording, and then shows what would be recorded. Both steps list the rows that are left out. */
 export function PreviewPage({
   alliance,
   register,
   list,
   units,
+  unitQuestions,
   questions,
   leftOut,
   ticks,
@@ -68,6 +73,7 @@ export function PreviewPage({
       <form method="post" enctype="multipart/form-data" action={uploadPath(alliance)}>
         <CsrfField />
         <input type="hidden" name="register" value={JSON.stringify(register)} />
+        <UnitQuestions unitQuestions={unitQuestions} />
         <Questions questions={questions} errors={errors} />
         {isAnswered && <RowsToTick ticks={ticks} unitNames={unitNames} />}
         {isAnswered && list.count > 0 && (
@@ -83,7 +89,7 @@ export function PreviewPage({
               {messages.save}
             </Button>
           )}
-          {questions.length + ticks.length > 0 && (
+          {unitQuestions.length + questions.length + ticks.length > 0 && (
             <Button kind={isAnswered ? "secondary" : "primary"}>{messages.preview}</Button>
           )}
           <a href={uploadPath(alliance)}>{messages.otherFile}</a>
@@ -123,6 +129,22 @@ function LeftOutRows({ rows }: { readonly rows: readonly LeftOutRow[] }) {
           cause: href === undefined ? cause : <a href={href}>{cause}</a>,
         }))}
       />
+    </section>
+  );
+}
+
+function UnitQuestions({ unitQuestions }: Pick<Props, "unitQuestions">) {
+  const { language } = usePageContext();
+  const { place, preview } = oldRegisterMessages[language];
+  const messages = unitQuestionMessages[language];
+  if (unitQuestions.length === 0) return null;
+  return (
+    <section aria-labelledby="unit-questions">
+      <h2 id="unit-questions">{messages.heading}</h2>
+      <p>{messages.optional(preview)}</p>
+      {unitQuestions.map((question) => (
+        <UnitQuestionField question={question} describeRow={(row) => `${place(row)}: ${row.name}`} />
+      ))}
     </section>
   );
 }

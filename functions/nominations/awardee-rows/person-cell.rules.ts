@@ -4,10 +4,19 @@ import { holdsOnlyName, namesTeam, type PersonName, readPersonName } from "#sche
 import { isAddress } from "./unit-spelling.rules.ts";
 import { beginsLikeBody, beginsLikeUnit, beginsWithPost } from "./workplaces.rules.ts";
 
+/** Phòng and Ban are also family names, but a person's last word has a capital. */
+const department = /^(?:Phòng|Ban) (?!Văn |Thị )\p{Lu}\S* \p{Ll}/u;
+
 /** Whether a name's cell plainly holds no person. */
 export function namesCollective(cell: string): boolean {
   const text = `${Line.parse(cell)} `;
-  return namesTeam(text) || beginsLikeUnit(text) || beginsLikeBody(text) || withoutStaffWords(text) !== text;
+  return (
+    namesTeam(text) ||
+    department.test(text) ||
+    beginsLikeUnit(text) ||
+    beginsLikeBody(text) ||
+    withoutStaffWords(text) !== text
+  );
 }
 
 /** Puts a name's cell on one line. A line break may be all that parts a name from its post, or from a second name. */

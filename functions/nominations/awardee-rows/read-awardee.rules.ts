@@ -1,6 +1,6 @@
 import { Line, type Salutation } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { isTeamName, withoutStaffWords } from "#schemas/rules/team-name.rules.ts";
+import { hasTeamWord, isTeamName, withoutStaffWords } from "#schemas/rules/team-name.rules.ts";
 import { holdsOnlyName } from "#schemas/values/person-name.ts";
 import type { UnitFinder } from "./find-units.rules.ts";
 import { joinNameLines, namesCollective, readTitledName, splitPersonCell } from "./person-cell.rules.ts";
@@ -41,9 +41,10 @@ type PlacedMention = Mention & { readonly column: AwardeeColumn };
 /** Whether a text is one person's whole name. */
 const isFullName = (name: string): boolean => holdsOnlyName(name) && Line.parse(name).includes(" ");
 
-/** One of the staff whose name is missing, or a household, which is neither a person nor a unit. */
-const namesNobody =
-  /^(?:(?:cán bộ|(?:thành|xã|nhân) viên|công (?:nhân|chức)|viên chức|người lao động)(?: (?:htx|hợp tác xã|quỹ).*)?$|cá nhân$|(?:hộ|gia đình) )/iu;
+const oneOfStaff = /^(?:cán bộ|(?:thành|xã|nhân) viên|công (?:nhân|chức)|viên chức|người lao động)$/iu;
+
+/** A household is neither a person nor a unit. */
+const nobody = /^(?:cá nhân$|(?:hộ|gia đình) )/iu;
 
 /**
  * Reads who is awarded in a row of an office's list. A row that names a unit is that unit's, and any other needs the
@@ -57,11 +58,17 @@ export function readAwardee(
   const name = joinNameLines(cells.name);
   // Its unit may be that of the person in the row above.
   if (name === "") return { problem: "no-name", column: "name" };
-  if (namesNobody.test(name)) return { problem: "not-a-name", column: "name" };
+
+  const bareName = withoutStaffWords(`${name} `).trim();
+  const staffWords = name.slice(0, name.length - bareName.length).trim();
+  // "Thành viên HTX Ao Sen" may be one member whose name is missing.
+  if (oneOfStaff.test(staffWords) || nobody.test(name)) return { problem: "not-a-name", column: "name" };
 
   const others = (["unit", "position"] as const).map((column) => readCell(column, cells[column], findUnits));
-  const bareName = withoutStaffWords(`${name} `).trim();
-  if (bareName === "") return readStaff(others);
+  if (/^(?:htx|hợp tác xã)?$/iu.test(bareName)) return readStaff(others);
+
+  const teamFirst = putTeamFirst(bareName, findUnits);
+  if (teamFirst !== undefined) return readTeam(teamFirst, others, findUnits);
 
   const unitName = findUnits(name).length > 0 ? name : bareName;
   const units = findUnits(unitName);
@@ -71,6 +78,13 @@ export function readAwardee(
   if (isShortUnitName(bareName, awardee, findUnits)) return { problem: "unknown-unit", column: "name", unitName };
   const isMisshapen = "who" in awardee && awardee.who === "individual" && !isName(splitPersonCell(name).name);
   return isMisshapen ? { problem: "not-a-name", column: "name" } : awardee;
+}
+
+/** Turns "HTX Ao Sen - Tổ đóng gói" round. In "HTX Ao Sen, tổ 5", the end may be an address. */
+function putTeamFirst(name: string, findUnits: UnitFinder): string | undefined {
+  const [, unit = "", team = ""] = /^(.+)(?:,| [-–]) (.+)$/u.exec(name) ?? [];
+  const isUnitAndTeam = beginsLikeUnit(unit) && hasTeamWord(name, [unit]) && hasTeamWord(team, [unit]);
+  return isUnitAndTeam && findUnits(name).length === 0 ? `${team}, ${unit}` : undefined;
 }
 
 function readCell(column: AwardeeColumn, text: string, findUnits: UnitFinder): Cell {

@@ -70,11 +70,12 @@ function findUnclearName<Row extends AwardeeCells>(row: Row, findUnits: UnitFind
   const columns = (["unit", "position", "name"] as const).filter((column) => cells[column] !== "");
   if (columns.every((column) => isAddress(cells[column]))) return { row, column: "name", name };
 
-  const closing = columns.map((column) => ({ row, column, name: closingName.exec(cells[column])?.[0] ?? "" }));
+  const readName = (cell: string) => (isAddress(cell) ? cell : (closingName.exec(cell)?.[0] ?? ""));
+  const closing = columns.map((column) => ({ row, column, name: readName(cells[column]) }));
   return closing.find((one) => one.name !== "");
 }
 
-/** A unit in its place would take the award of a team, or of a second unit. */
+/** A unit in its place would take the award of a team or an outside body, or of a second unit. */
 const namesMoreThanUnit = (name: string): boolean =>
   hasTeamWord(name, [name]) ||
   name

@@ -33,9 +33,10 @@ export const isCommonWord = (word: string): boolean =>
   (Object.hasOwn(spellings, word) && word !== "lmhtx") || ["xa", "tinh"].includes(word);
 
 const placeRank = String.raw`(?:xã|phường|thị trấn|thị xã|huyện|thành phố|tp\.?)`;
+const villageRank = "(?:thôn|làng|ấp|buôn|bản|xóm|khóm|khu phố|tổ dân phố)";
 const placeName = String.raw`(?: [\p{L}\d'’]+){1,3}`;
 const address = new RegExp(
-  String.raw`(?:, ?| [-–] | ?\()${placeRank}${placeName}(?:, ?(?:${placeRank}|tỉnh)${placeName})*[).]?$`,
+  String.raw`(?:, ?| [-–] | ?\()(?:${villageRank}${placeName}, ?)?${placeRank}${placeName}(?:, ?(?:${placeRank}|tỉnh)${placeName})*[).]?$`,
   "iu",
 );
 const laterFate = / ?\((?:nay là [^()]+|đã (?:giải thể|sáp nhập)[^()]*)\)?$/iu;

@@ -37,8 +37,8 @@ export function readWorkplaces(text: string, findUnits: UnitFinder): Workplace[]
   return parts.filter((part) => part !== "").map((part) => readWorkplace(part, findUnits));
 }
 
-const wordStart = /(?<=^|[\s,;(–-])[\p{L}\d]/gu;
-const linkToUnit = /(?:(?:^| )(?:của|tại|(?:trực )?thuộc))?[\s,;(–-]*$/u;
+const wordStart = /(?<=^|[\s,;:/(–-])[\p{L}\d]/gu;
+const linkToUnit = /(?:(?:^| )(?:của|tại|(?:trực )?thuộc))?[\s,;:/(–-]*$/u;
 
 /** The unit is the longest ending that the registry has, or else the first that begins like a unit's name. */
 export function readWorkplace(written: string, findUnits: UnitFinder): Workplace {

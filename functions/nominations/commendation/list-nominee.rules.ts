@@ -30,7 +30,7 @@ export function readNominee(row: ListRow, units: ListUnits): Nominee | ColumnPro
 /** Beside a post, the brackets in "Hồ Tư (Thủ kho)" say which of two namesakes is meant. */
 function readKeepingBrackets(row: ListRow, findUnits: UnitFinder): Awardee | AwardeeProblem {
   const read = (name: string) => readAwardee({ ...row, name }, findUnits, () => true);
-  const [, before = "", brackets, after = ""] = /^([^(,;]+?) ?(\([^()]*\))(.*)$/u.exec(row.name) ?? [];
+  const [, before = "", brackets, after = ""] = /^([^\s(,;]+ [^(,;]+?) ?(\([^()]*\))(.*)$/u.exec(row.name) ?? [];
   const bare = brackets === undefined ? undefined : read(before + after);
   const hasPost = bare && "who" in bare && bare.who === "individual" && bare.posts.length > 0;
   return hasPost && splitPersonCell(before).rest === ""

@@ -462,3 +462,25 @@ describe("taking back a whole list", () => {
     expect([page.status, page.text]).toEqual([409, expect.stringContaining("chưa rút được cả danh sách")]);
   });
 });
+
+describe("an unknown unit", () => {
+  const file = () =>
+    aFile([aRow("Bà Y Lụa"), ...["Ông Ksor Nham", "Tập thể"].map((name) => aRow(name, merit, "HTX chè Pô Kô"))]);
+  const listNominees = async () =>
+    (await deps.earlierAwards.listByOrganisation(unitId)).map(({ nominee }) => nominee).toSorted();
+
+  it("is not chosen for her, and blocks no other row", async () => {
+    const preview = await upload(file());
+    expect(preview.forms[0]!.querySelectorAll("[type=radio][checked]")).toHaveLength(0);
+    await save(preview);
+    expect(await listNominees()).toEqual(["Y Lụa"]);
+  });
+
+  it("takes one answer for all its rows", async () => {
+    const preview = await upload(file());
+    const value = `unit:${unitId}`;
+    const answer = { [preview.forms[0]!.querySelector(`[value="${value}"]`)!.getAttribute("name")!]: value };
+    await save(await send(preview, answer), answer);
+    expect(await listNominees()).toEqual([unitName, "Ksor Nham", "Y Lụa"]);
+  });
+});

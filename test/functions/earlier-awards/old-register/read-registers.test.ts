@@ -155,6 +155,12 @@ describe("registers as offices keep them", () => {
     expect(await open(file)).toMatchObject({ refusal: { outcome: "no-heads", missing: ["Tên tập thể, cá nhân"] } });
   });
 
+  it("reads a column of names whose heading has households too", async () => {
+    const header = ["Tên tập thể/cá nhân/hộ gia đình", "Hình thức", "Năm", "Số QĐ"];
+    const { awards } = await check(csv([header, ["HTX Suối Mơ", "GK", 2023, "1/QĐ ngày 2/1/2024"]]));
+    expect(awards).toEqual(["suoi-mo|HTX Suối Mơ|GK|2023|1/QĐ|2024-01-02"]);
+  });
+
   it("counts the limit of rows over all sheets", async () => {
     const rows = (count: number) =>
       aSheet([
@@ -229,6 +235,8 @@ describe("a row", () => {
     [{ name: "Lê Văn An, Giám đốc" }, "suoi-mo|@Lê Văn An|GK|2023"],
     [{ name: "Tổ đóng gói" }, "suoi-mo|Tổ đóng gói|GK|2023"],
     [{ name: "Tập thể HTX Suối Mơ", unit: "xã Ia Chim" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ name: "Cán bộ và thành viên" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ name: "Tập thể" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
     [{ unit: "HTXNN Hương Sen" }, "huong-sen|@Lê Văn An|GK|2023"],
     [{ unit: "H.T.X nong nghiep Huong Sen" }, "huong-sen|@Lê Văn An|GK|2023"],
     [{ unit: "GĐ HTX DV-TM Tân Lập" }, "tan-lap|@Lê Văn An|GK|2023"],

@@ -76,6 +76,11 @@ describe("a sheet's row", () => {
     ["Toàn thể cán bộ, thành viên HTX NN Hương Sen|||", sen],
     ["Tổ sản xuất số 1||HTX NN Hương Sen|Tốt", "sen|Tổ sản xuất số 1|Tốt"],
     ["Tổ 2 - HTX NN Hương Sen||xã An Lạc|", "sen|Tổ 2"],
+    ["HTX Sen Vàng - Tổ đóng gói|||", "sen|Tổ đóng gói"],
+    ["Ban Phong trào|Liên minh HTX tỉnh||", "lm|Ban Phong trào"],
+    ["Tập thể HTX|HTX Sen Vàng||", sen],
+    ["Va Thị Mai||Kế toán/HTX Sen Vàng, thôn 3, xã An Lạc|", "sen|@Va Thị Mai|Kế toán"],
+    ["Ông (Bà) Lê An|HTX Sen Vàng|Kế toán|", "sen|@Lê An|Kế toán"],
     ["Hội đồng quản trị|HTX NN Hương Sen||", "sen|Hội đồng quản trị"],
     ["Văn phòng Liên minh HTX tỉnh|||Tốt", "lm|Văn phòng|Tốt"],
     ["Lê Văn An - Giám đốc HTX NN Hương Sen|||Tốt", "sen|@Lê Văn An|Giám đốc|Tốt"],
@@ -182,7 +187,9 @@ describe("an unknown unit", () => {
     ["Liên minh HTX tỉnh Gia Lai", "collective", "*|Liên minh HTX tỉnh Gia Lai"],
     ["HTX Suối Mơ", "unit:sen", "unknown-unit"],
     ["HTX Suối Mơ", "individual", "unknown-unit"],
-    ["HTX Suối Mơ - Tổ đóng gói", "unit:mo", "unknown-unit"],
+    ["HTX Suối Mơ - Tổ đóng gói", "unit:mo", "mo|Tổ đóng gói"],
+    ["HTX Suối Mơ, HTX Suối Đá", "unit:mo", "unknown-unit"],
+    ["Lê An; xã Suối Mơ; Nông dân", "individual", "*|@Lê An|Nông dân, xã Suối Mơ"],
   ])("in %j, answered with %s, gives %s", (line, value, expected) => {
     expect(read(answer(parse(line), value))).toEqual([expected]);
   });
