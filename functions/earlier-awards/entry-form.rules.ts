@@ -2,6 +2,7 @@ import { decisionNumberPattern } from "#functions/nominations/eligibility/declar
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
+import { maxYearsToDecision } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
@@ -11,9 +12,6 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { resolveAwardName } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
-
-/** A longer gap between an award's year and its decision is taken for a typo. */
-const maxYearsToDecision = 5;
 
 export function entryForm(language: Language, unitName: string, today: LocalDate) {
   const { fields: labels, errors } = earlierAwardMessages[language];

@@ -61,13 +61,13 @@ async function serveSeasonForm(deps: ProvinceSeasonDeps, request: AuthorisedRequ
 
   return serveForm(request, {
     form: provinceSeasonForm(language, allianceId, today, isServedAlone),
-    defaults: suggestSeason(alliance, seasons[0], { year, opens: today }, isServedAlone),
+    defaults: suggestSeason(alliance, seasons, { year, opens: today }, isServedAlone),
     render: (form) =>
       ProvinceSeasonsPage({
         alliance,
         seasons,
         hasCurrent,
-        thisYear: yearOf(today),
+        today,
         said: request.query.get("said"),
         slowAnnouncement,
         form,

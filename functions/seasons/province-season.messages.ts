@@ -21,7 +21,10 @@ export const provinceSeasonMessages = defineMessages({
     next: "Việc trong năm",
     commend: "Tặng giấy khen theo danh sách",
     report: (year: number) => `Tải báo cáo thi đua, khen thưởng năm ${year} (.docx)`,
-    halfYearReport: (year: number) => `Tải báo cáo 6 tháng đầu năm ${year} (.docx)`,
+    halfYearReport: {
+      H1: (year: number) => `Tải báo cáo 6 tháng đầu năm ${year} (.docx)`,
+      H2: (year: number) => `Tải báo cáo 6 tháng cuối năm ${year} (.docx)`,
+    },
     submissions: "Trình khen thưởng và ghi trả lời",
     open: "Mở đợt xét mới",
     openAnother: "Mở thêm đợt xét",
@@ -52,7 +55,10 @@ export const provinceSeasonMessages = defineMessages({
     next: "The year’s work",
     commend: "Grant commendations by list",
     report: (year: number) => `Download the report on ${year} (.docx)`,
-    halfYearReport: (year: number) => `Download the report on the first half of ${year} (.docx)`,
+    halfYearReport: {
+      H1: (year: number) => `Download the report on the first half of ${year} (.docx)`,
+      H2: (year: number) => `Download the report on the second half of ${year} (.docx)`,
+    },
     submissions: "Send proposals and record answers",
     open: "Open a new season",
     openAnother: "Open another season",

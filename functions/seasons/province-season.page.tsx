@@ -11,6 +11,7 @@ import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import type { SlowAnnouncement } from "#functions/platform/mails/announcements.rules.ts";
 import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import { blocMessages } from "#functions/registry/blocs/blocs.messages.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
@@ -29,7 +30,7 @@ type ListProps = {
   readonly seasons: readonly Season[];
   /** A season accepts nominations now or later, so a new one is rarely wanted. */
   readonly hasCurrent: boolean;
-  readonly thisYear: number;
+  readonly today: LocalDate;
   readonly said: string | null;
   readonly slowAnnouncement?: SlowAnnouncement | undefined;
 };
@@ -88,7 +89,7 @@ export function ProvinceSeasonsPage(props: ListProps) {
           { href: routes.submissions(), title: messages.submissions },
           { href: `${routes.oldAwards()}?alliance=${alliance.id}`, title: oldRegisterMessages[language].title },
           ...listYearEndLinks(alliance.id, seasons, language),
-          ...listHalfYearLinks(alliance.id, seasons, props.thisYear, language),
+          ...listHalfYearLinks(alliance.id, seasons, props.today, language),
         ]}
       />
     </Layout>

@@ -34,13 +34,14 @@ export const toSeasonInput = (season: Season): FieldInput => ({
   merits: season.meritsPerCluster?.toString(),
 });
 
-/** A new season runs to the end of its year unless that has passed, with the last one's awards and places. */
+/** A new season runs to the end of its year unless that has passed, with the last annual one's awards and places. */
 export function suggestSeason(
   { province }: Organisation,
-  last: Season | undefined,
+  seasons: readonly Season[],
   { year, opens }: Pick<Season, "opens" | "year">,
   isServedAlone: boolean,
 ): FieldInput {
+  const last = seasons.find(({ kind }) => kind === "annual");
   const endOfYear = `${year}-12-31`;
   return {
     ...(last ? toSeasonInput(last) : { flags: "1", merits: "2" }),

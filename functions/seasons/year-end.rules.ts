@@ -1,6 +1,7 @@
-import type { Language } from "#schemas/primitives.ts";
+import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { provinceSeasonMessages } from "./province-season.messages.ts";
 
 type Link = { readonly href: string; readonly title: string; readonly hint?: string };
@@ -20,16 +21,19 @@ export function listYearEndLinks(allianceId: string, seasons: readonly Season[],
   ];
 }
 
-/** Links this year's half-year report, which needs no season of its own, and last year's once an earlier year had one. */
+/** Links the reports on this year's halves that have begun, and on last year's once an earlier year had a season. */
 export function listHalfYearLinks(
   allianceId: string,
   seasons: readonly Season[],
-  thisYear: number,
+  today: LocalDate,
   language: Language,
 ): Link[] {
+  const thisYear = yearOf(today);
   const years = seasons.some(({ year }) => year < thisYear) ? [thisYear, thisYear - 1] : [thisYear];
-  return years.map((year) => ({
-    href: `${routes.provinceReport()}?alliance=${allianceId}&year=${year}&part=H1`,
-    title: provinceSeasonMessages[language].halfYearReport(year),
-  }));
+  return years.flatMap((year) =>
+    (today < `${year}-07-01` ? (["H1"] as const) : (["H2", "H1"] as const)).map((part) => ({
+      href: `${routes.provinceReport()}?alliance=${allianceId}&year=${year}&part=${part}`,
+      title: provinceSeasonMessages[language].halfYearReport[part](year),
+    })),
+  );
 }

@@ -3,6 +3,9 @@ import type { PastAward, Season } from "../registry/registry.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 import { EarlierAward } from "./earlier-award.ts";
 
+/** A longer gap between an award's year and its decision is taken for a typo. */
+export const maxYearsToDecision = 5;
+
 /** Converts an entry to a line of the award history, marked as not decided in this system. */
 export const toPastAward = (entry: EarlierAward): PastAward => ({
   organisationId: entry.organisationId,

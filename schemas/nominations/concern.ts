@@ -50,6 +50,8 @@ const rival = {
   year: z.int().optional(),
   /** The award on record is granted once a year, not once in a life. */
   isYearly: z.literal(true).optional(),
+  /** The name of the award's holder, if it differs from the nominee's in its accents. */
+  name: NonEmptyString.optional(),
 };
 const awards = z.array(PastAward.pick({ award: true, year: true, revokedBy: true }));
 
@@ -106,7 +108,8 @@ export const Concern = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("citation"), doubts: z.array(DoubtfulCitation), count: PositiveInt }),
   /** The desk found that a rival is another person. `years` are those of the awards on record among them. */
   z.object({ kind: z.literal("told-apart"), years: z.array(z.int()), grounds: z.array(z.string()) }),
-  z.object({ kind: z.literal("earlier-awards"), awards }),
+  /** Nearly every nominee for a higher award has a commendation, so those alone are listed but `isUnmarked`. */
+  z.object({ kind: z.literal("earlier-awards"), awards, isUnmarked: z.literal(true).optional() }),
   z.object({ kind: z.literal("no-submission") }),
   z.object({ kind: z.literal("legal-condition"), warnings: z.array(LegalWarning) }),
   z.object({ kind: z.literal("new-name"), before: NonEmptyString, name: NonEmptyString }),

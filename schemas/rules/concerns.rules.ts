@@ -57,6 +57,10 @@ export const isBlocking = (concern: Concern): boolean => getEffect(concern) === 
 /** Also true of a blocking concern. */
 export const needsOwnAnswer = (concern: Concern): boolean => getEffect(concern) !== "marked";
 
+/** An unmarked concern is only a fact among a nominee's details. It has no tag, and sets nobody apart. */
+export const selectMarked = (concerns: readonly Concern[]): Concern[] =>
+  concerns.filter((one) => !("isUnmarked" in one));
+
 const gravities = ["upheld", "blocked", "open", "dismissed", "fact"] as const;
 export type Gravity = (typeof gravities)[number];
 

@@ -51,11 +51,7 @@ export function citesProvincialDecision(text: string): boolean {
  */
 export function findLatestIssuerCode(papers: readonly ProvinceSubmission[], allianceId: string, at?: Instant): string {
   const isPast = (moment: Instant) => at === undefined || moment <= at;
-  const [latest] = papers
-    .flatMap((paper) => (paper.allianceId === allianceId && paper.issue ? { paper, filedAt: paper.issue.at } : []))
-    .filter(({ filedAt }) => isPast(filedAt))
-    .toSorted((a, b) => b.filedAt.localeCompare(a.filedAt))
-    .map(({ paper }) => paper);
+  const latest = findLatestFiled(papers, allianceId, at);
 
   const isCorrected = latest?.renumbered && isPast(latest.renumbered.confirmed.at);
   const { issuerCode } = isCorrected ? getStandingNumber(latest) : (latest ?? {});
@@ -65,3 +61,14 @@ export function findLatestIssuerCode(papers: readonly ProvinceSubmission[], alli
 /** Puts an alliance's own code in place of the usual one: `TB-LMHTX` becomes `TB-LM`. Any other code stays. */
 export const withIssuerCode = (code: string, issuerCode = usualIssuerCode): string =>
   code.endsWith(`-${usualIssuerCode}`) ? `${code.slice(0, -usualIssuerCode.length)}${issuerCode}` : code;
+
+/** Finds the paper that an alliance filed last, until a moment if one is given. */
+export const findLatestFiled = (
+  papers: readonly ProvinceSubmission[],
+  allianceId: string,
+  at?: Instant,
+): ProvinceSubmission | undefined =>
+  papers
+    .flatMap((paper) => (paper.allianceId === allianceId && paper.issue ? { paper, filedAt: paper.issue.at } : []))
+    .filter(({ filedAt }) => at === undefined || filedAt <= at)
+    .toSorted((a, b) => b.filedAt.localeCompare(a.filedAt))[0]?.paper;

@@ -92,7 +92,7 @@ export const ProvinceSubmission = z.object({
   wasDrawnBlank: z.literal(true).optional(),
   /** While the paper is blank, this is the day of its drawing. */
   date: LocalDate,
-  signer: z.object({ name: NonEmptyString, signsAs: z.enum(["own", "deputy", "acting"]) }),
+  signer: z.object({ name: NonEmptyString, signsAs: z.enum(["own", "deputy", "acting", "board", "board-deputy"]) }),
   /** How a decision cites the alliance's own rules on awards (`Quy chế`), without `Căn cứ`. */
   statute: NonEmptyString.optional(),
   /** What a list's decision prints for the lines that have no merit of their own. */

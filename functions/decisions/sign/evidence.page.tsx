@@ -9,7 +9,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { finalResults } from "#functions/votes/results/results.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { getGravity } from "#schemas/rules/concerns.rules.ts";
+import { getGravity, selectMarked } from "#schemas/rules/concerns.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
@@ -104,7 +104,7 @@ export function EvidenceCards({ decision, subject, salary, deductions, session, 
 function OwnConcernsCard({ listed }: Pick<Props, "listed">) {
   const pageContext = usePageContext();
   const messages = concernMessages[pageContext.language];
-  const markedCount = listed.filter(({ concerns }) => concerns.length > 0).length;
+  const markedCount = listed.filter(({ concerns }) => selectMarked(concerns).length > 0).length;
   return markedCount === 0 ? null : (
     <div class="card gist">
       <h2>{listed.length === 1 ? messages.title : messages.marked(markedCount, listed.length)}</h2>

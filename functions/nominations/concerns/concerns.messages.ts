@@ -66,6 +66,8 @@ export const concernMessages = defineMessages({
     other: (reference: string) => `Mã hồ sơ kia: ${reference}.`,
     otherPerson: (position: string) => `Đơn vị này còn đề nghị một người cùng họ tên, là ${position}.`,
     namesakeIn: (year: number) => `Một người cùng họ tên ở đơn vị này đã được tặng hình thức này năm ${year}.`,
+    lookAlikeIn: (name: string, year: number) =>
+      `${name} ở đơn vị này, có họ tên chỉ khác dấu, đã được tặng hình thức này năm ${year}.`,
     unconfirmed: "Chưa ai xác nhận là hai người khác nhau.",
     toldApart: (grounds: string) => `Đã được xác nhận là hai khen thưởng hoặc hai người khác nhau: “${grounds}”`,
     resubmitted: "Một lần bỏ phiếu trước đã trả lại hồ sơ này. Lý do và bản nộp lại có trong hồ sơ.",
@@ -153,6 +155,8 @@ export const concernMessages = defineMessages({
     other: (reference) => `The other dossier is ${reference}.`,
     otherPerson: (position) => `This unit has also nominated a person of this name, whose position is ${position}.`,
     namesakeIn: (year) => `A person of this name in this unit received this award in ${year}.`,
+    lookAlikeIn: (name, year) =>
+      `${name} of this unit, whose name differs only in its accents, received this award in ${year}.`,
     unconfirmed: "Nobody has confirmed that they are two people.",
     toldApart: (grounds) => `They were found to be two awards or two people: “${grounds}”`,
     resubmitted: "An earlier vote returned this dossier. The reasons and the new version are in the dossier.",
@@ -207,10 +211,7 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
         ? formatOtherDossier(concern, language)
         : [messages.grantedIn(concern.year, concern.isYearly === true)];
     case "namesake":
-      return [
-        ...(concern.year === undefined ? formatOtherDossier(concern, language) : [messages.namesakeIn(concern.year)]),
-        messages.unconfirmed,
-      ];
+      return [...formatNamesake(concern, language), messages.unconfirmed];
     case "resubmitted":
       return [messages.resubmitted];
     case "renominated":
@@ -275,6 +276,13 @@ export function formatConcernDetails(concern: Concern, language: Language): stri
 
 const quoteMerit = (merit: string | undefined, language: Language): string =>
   merit === undefined ? concernMessages[language].standardMerit : `“${merit}”`;
+
+function formatNamesake(concern: Extract<Concern, { kind: "namesake" }>, language: Language): string[] {
+  const { namesakeIn, lookAlikeIn } = concernMessages[language];
+  const { name, year } = concern;
+  if (year === undefined) return formatOtherDossier(concern, language);
+  return [name === undefined ? namesakeIn(year) : lookAlikeIn(name, year)];
+}
 
 const formatOtherDossier = (
   { position, reference }: Pick<Extract<Concern, { kind: "duplicate" }>, "position" | "reference">,

@@ -4,7 +4,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { getGravity, type Gravity, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
+import { getGravity, type Gravity, needsOwnAnswer, selectMarked } from "#schemas/rules/concerns.rules.ts";
 import { concernMessages, formatConcernDetails, formatConcernMark } from "./concerns.messages.ts";
 
 type Props = { readonly concerns: readonly Concern[] };
@@ -21,7 +21,7 @@ export function ConcernTags({ concerns }: Props) {
   const { language } = usePageContext();
   return (
     <span>
-      {concerns.map((concern) => (
+      {selectMarked(concerns).map((concern) => (
         <>
           <StateTag shape={shapes[getGravity(concern)]} text={formatConcernMark(concern, language)} />{" "}
         </>
@@ -53,8 +53,9 @@ export function ConcernList({ concerns }: Props) {
 /** Only the marks, as plain text, for a row that is one of hundreds. */
 export function ConcernMarks({ concerns }: Props) {
   const { language } = usePageContext();
-  return concerns.length === 0 ? null : (
-    <span class="marks">{concerns.map((concern) => formatConcernMark(concern, language)).join(" · ")}</span>
+  const marked = selectMarked(concerns);
+  return marked.length === 0 ? null : (
+    <span class="marks">{marked.map((concern) => formatConcernMark(concern, language)).join(" · ")}</span>
   );
 }
 

@@ -68,7 +68,13 @@ async function buildNoteChange(
     loadReturnsElsewhere(deps, nomination),
   ]);
   const context = contextOf(nomination);
-  const { duplicate, namesake, freeClaim, history = [] } = season ? await findRivals(deps, nomination, unitAwards) : {};
+  const {
+    duplicate,
+    namesake,
+    lookAlike,
+    freeClaim,
+    history = [],
+  } = season ? await findRivals(deps, nomination, unitAwards) : {};
 
   const award = proposedAward(nomination);
   // A bloc that has yet to vote cannot have ranked anyone.
@@ -78,7 +84,7 @@ async function buildNoteChange(
     : [];
 
   const noted: Concern[] = [
-    ...listRivalConcerns(duplicate, namesake),
+    ...listRivalConcerns(duplicate, namesake ?? lookAlike),
     ...listEventConcerns(events),
     ...listAwardConcerns(history, award, season?.year),
     ...listDoubtConcerns(doubts),

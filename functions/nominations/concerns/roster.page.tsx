@@ -2,6 +2,7 @@ import type { Child } from "hono/jsx";
 import { NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
+import { selectMarked } from "#schemas/rules/concerns.rules.ts";
 import { concernMessages, describeNominee } from "./concerns.messages.ts";
 import { ConcernTags } from "./concerns.page.tsx";
 import { describeWholeList, groupByMark, splitShared } from "./roster.rules.ts";
@@ -72,7 +73,7 @@ export function SharedConcerns({ nominees }: Props<Pick<NomineeConcerns, "concer
 export function ListedConcerns({ nominees: all, children }: Props & { readonly children?: Child }) {
   const messages = concernMessages[usePageContext().language];
   const { nominees } = splitShared(all);
-  const count = nominees.filter(({ concerns }) => concerns.length > 0).length;
+  const count = nominees.filter(({ concerns }) => selectMarked(concerns).length > 0).length;
   if (all.length === 0) return null;
   if (count === 0) {
     return (

@@ -1,6 +1,6 @@
 import type { Concern, ConcernKind } from "#schemas/nominations/concern.ts";
 import type { Language } from "#schemas/primitives.ts";
-import { needsOwnAnswer, rankConcern, sortConcerns } from "#schemas/rules/concerns.rules.ts";
+import { needsOwnAnswer, rankConcern, selectMarked, sortConcerns } from "#schemas/rules/concerns.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { concernMessages, formatConcernDetails } from "./concerns.messages.ts";
 
@@ -20,7 +20,7 @@ export const sortGravestFirst = <Item extends Nominee>(nominees: readonly Item[]
 export function splitShared<Item extends Nominee>(all: readonly Item[]): { shared: Concern[]; nominees: Item[] } {
   const isShared = (concern: Concern) =>
     all.every(({ concerns }) => concerns.some((one) => canonicalJson(one) === canonicalJson(concern)));
-  const shared = (all[1]?.concerns ?? []).filter((one) => !needsOwnAnswer(one) && isShared(one));
+  const shared = selectMarked(all[1]?.concerns ?? []).filter((one) => !needsOwnAnswer(one) && isShared(one));
   const isOwn = ({ kind }: Concern) => !shared.some((one) => one.kind === kind);
   return { shared, nominees: all.map((one) => ({ ...one, concerns: one.concerns.filter(isOwn) })) };
 }
@@ -54,10 +54,12 @@ type MarkGroup<Item> = { readonly concern: Concern; readonly nominees: readonly 
 
 /** Groups nominees by mark, gravest first. A nominee is shown once, and counted in the fold of each other mark. */
 export function groupByMark<Item extends Nominee>(all: readonly Item[]): MarkGroup<Item>[] {
-  const marks = new Map(sortConcerns(all.flatMap(({ concerns }) => concerns)).map((one) => [rankConcern(one), one]));
+  const marks = new Map(
+    sortConcerns(all.flatMap(({ concerns }) => selectMarked(concerns))).map((one) => [rankConcern(one), one]),
+  );
   const shown = new Set<Item>();
   return [...marks].map(([rank, concern]) => {
-    const marked = all.filter(({ concerns }) => concerns.some((one) => rankConcern(one) === rank));
+    const marked = all.filter(({ concerns }) => selectMarked(concerns).some((one) => rankConcern(one) === rank));
     const added = marked.filter((one) => !shown.has(one));
     if (shown.size + added.length > maxNamesAtOnce) return { concern, nominees: marked, isFolded: true };
     for (const one of added) shown.add(one);

@@ -93,14 +93,19 @@ export function listAwardConcerns(history: History, award: AwardCode, year: numb
   );
   const same = standing.find((past) => past.award === grantedAs(award) && past.year === year);
   const reusing = year === undefined ? undefined : findReusingYear(award, standing, year);
+  const isUnmarked = award !== "COMMENDATION" && standing.every(isCommendation);
   const concerns: (Concern | false)[] = [
     same !== undefined && { kind: "same-award", year: same.year },
     reusing !== undefined && { kind: "reused-titles", year: reusing },
     revoked.length > 0 && { kind: "revocation", awards: revoked },
-    standing.length > 0 && { kind: "earlier-awards", awards: standing },
+    standing.length > 0 && { kind: "earlier-awards", awards: standing, ...(isUnmarked && { isUnmarked }) },
   ];
   return concerns.filter((one) => one !== false);
 }
+
+/** Another body's is recorded under its own name. */
+const isCommendation = ({ award }: Pick<PastAward, "award">): boolean =>
+  award === "COMMENDATION" || /^(?:giấy khen|gk)(?!\p{L})/iu.test(award);
 
 export function listRivalConcerns(duplicate: Rival | undefined, namesake: Rival | undefined): Concern[] {
   const concerns: (Concern | undefined)[] = [
@@ -111,7 +116,10 @@ export function listRivalConcerns(duplicate: Rival | undefined, namesake: Rival 
 }
 
 function describeRival(rival: Rival) {
-  if (!("dossier" in rival)) return { year: rival.year, ...(rival.isYearly && { isYearly: rival.isYearly }) };
+  if (!("dossier" in rival)) {
+    const { year, isYearly, name } = rival;
+    return { year, ...(isYearly && { isYearly }), ...(name !== undefined && { name }) };
+  }
   const { id, reference, nominee } = rival.dossier;
   return { otherId: id, ...(reference && { reference }), ...(nominee.position && { position: nominee.position }) };
 }

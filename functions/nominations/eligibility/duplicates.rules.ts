@@ -4,8 +4,10 @@ import { isSameName, normaliseUnitForMatch } from "#schemas/values/normalise-tex
 
 type DossierRival = { readonly id: string; readonly dossier: Nomination };
 
-/** Another dossier within the award's scope, or the same award on record for a year. */
-export type Rival = DossierRival | { readonly id: string; readonly year: number; readonly isYearly?: true };
+/** Another dossier within the award's scope, or the same award on record for a year. `name` is its holder's, if it differs. */
+export type Rival =
+  | DossierRival
+  | { readonly id: string; readonly year: number; readonly isYearly?: true; readonly name?: string };
 
 /** The dossier that keeps another from being submitted. */
 export type FirstDossier = {

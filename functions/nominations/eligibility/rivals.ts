@@ -8,6 +8,7 @@ import { organisationLineage, selectNamesakeAwards, selectNomineeHistory } from 
 import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import { findAwardInScope, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
+import { isSameName, normalisePersonForSearch } from "#schemas/values/normalise-text.ts";
 import type { Rival } from "./duplicates.rules.ts";
 import { loadLineages } from "./load-lineages.ts";
 import type { UnitAwards } from "./past-awards.ts";
@@ -17,6 +18,8 @@ export type Rivals = {
   readonly duplicate: Rival | undefined;
   /** A dossier or recorded award that has this award for a person of the same name in the same unit. */
   readonly namesake: Rival | undefined;
+  /** A holder of this award for life whose name differs only in its accents. She may be the nominee, mistyped. */
+  readonly lookAlike: Rival | undefined;
   /** The nominee's awards on record, without those that the desk found to be another person's. */
   readonly history: readonly PastAward[];
   /** Set if the nomination should hold this claim and does not. Save it as `exclusive`. */
@@ -57,8 +60,9 @@ export async function findRivals(
   const namesake =
     unresolved.find(({ isDuplicate }) => !isDuplicate) ??
     findRecordedRival(nomination, claims.season, recorded.ofNamesakes, "namesake");
+  const lookAlike = findLookAlike(nomination, claims.season, recorded.ofLookAlikes);
   const freeClaim = duplicate ? undefined : findFreeClaim(nomination, claims);
-  return { duplicate, namesake, history: recorded.history, freeClaim };
+  return { duplicate, namesake, lookAlike, history: recorded.history, freeClaim };
 }
 
 function listClaimingDossiers(
@@ -102,8 +106,17 @@ function selectRecordedAwards(
   return {
     own: selectUnderEachName("award", selectOwnAwards),
     ofNamesakes: selectUnderEachName("namesake", selectNamesakeAwards),
+    ofLookAlikes: selectUnderEachName("namesake", selectLookAlikeAwards),
     history: selectUnderEachName("award", selectNomineeHistory),
   };
+}
+
+function selectLookAlikeAwards({ kind, name }: Pick<Nominee, "kind" | "name">, awards: readonly PastAward[]) {
+  const letters = normalisePersonForSearch(name);
+  return awards.filter(
+    ({ nominee, correctedTo = nominee }) =>
+      kind === "individual" && normalisePersonForSearch(correctedTo) === letters && !isSameName(correctedTo, name),
+  );
 }
 
 /** If another dossier holds the name of a person without a mark, they take the claim under their position instead. */
@@ -157,6 +170,14 @@ function findRecordedRival(
   const found = findAwardInScope(nomination.award, season, others);
   const scope = awardScope(nomination.award, season);
   return found && { id: `${kind}-${found.year}`, year: found.year, ...(scope === "year" && { isYearly: true }) };
+}
+
+function findLookAlike(nomination: Nomination, season: Season, awards: readonly PastAward[]): Rival | undefined {
+  if (!getAward(nomination.award).once) return undefined;
+  return awards.flatMap((past) => {
+    const rival = findRecordedRival(nomination, season, [past], "namesake");
+    return rival ? { ...rival, name: past.correctedTo ?? past.nominee } : [];
+  })[0];
 }
 
 /**

@@ -53,6 +53,8 @@ const submissionMessages = defineMessages({
         own: "Chủ tịch",
         deputy: "Phó Chủ tịch, ký thay Chủ tịch",
         acting: "Quyền Chủ tịch",
+        board: "Chủ tịch, thay mặt Thường trực",
+        "board-deputy": "Phó Chủ tịch, ký thay Chủ tịch, thay mặt Thường trực",
       },
       statute: "Quy chế thi đua, khen thưởng của Liên minh",
       statuteHint:
@@ -201,6 +203,8 @@ const submissionMessages = defineMessages({
         own: "Chairman",
         deputy: "Vice chairman, for the chairman",
         acting: "Acting chairman",
+        board: "Chairman, for the standing board",
+        "board-deputy": "Vice chairman, for the chairman and the standing board",
       },
       statute: "The alliance’s own rules on awards",
       statuteHint:

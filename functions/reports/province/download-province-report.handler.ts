@@ -12,6 +12,7 @@ import { loadProvinceRecords } from "./load-province-records.ts";
 import { buildProvinceReport } from "./province-document.rules.ts";
 
 const dependencies = [
+  providers.awardRegister,
   providers.clock,
   providers.earlierAwards,
   providers.makeDocument,

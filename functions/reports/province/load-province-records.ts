@@ -1,15 +1,19 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { listProvinces } from "#functions/tracking/award-register/register.rules.ts";
 import { loadBlocsWithPledges } from "#functions/votes/session/bloc-pledges.ts";
+import { maxYearsToDecision } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { RegisterRow } from "#schemas/registry/register-row.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
+import { findLatestFiled, findLatestIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadValidGrants } from "../grants/load-grants.ts";
 import type { AnsweredSubmission } from "../grants/outside-grant.rules.ts";
 import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "../results/period.rules.ts";
 import { isReported, type ProvinceRecords } from "./province-report.rules.ts";
+import { listRegisterAwards, selectReportedRows } from "./register-awards.rules.ts";
 
-type RecordDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "registry" | "submissions">;
+type RecordDeps = Pick<Deps, "awardRegister" | "clock" | "earlierAwards" | "nominations" | "registry" | "submissions">;
 
 export async function loadProvinceRecords(
   deps: RecordDeps,
@@ -19,10 +23,11 @@ export async function loadProvinceRecords(
   const { year, part } = period;
   // A sent paper stays with its issuer, also after a merger.
   const issuerIds = [alliance.id, ...alliance.predecessors];
-  const [blocs, seasons, ownPapers, ...lists] = await Promise.all([
+  const [blocs, seasons, ownPapers, registerRows, ...lists] = await Promise.all([
     loadBlocsWithPledges(deps, alliance, { year }),
     part === "year" ? loadRankedSeasons(deps, alliance, year) : [],
     deps.submissions.listByAlliance(alliance.id),
+    loadRegisterRows(deps, alliance, period),
     ...issuerIds.map((id) =>
       part === "year" ? deps.submissions.listSentForYear(id, year) : loadPapersOfHalf(deps, id, period),
     ),
@@ -34,13 +39,53 @@ export async function loadProvinceRecords(
   const organisations = await deps.registry.findOrganisations([
     ...blocs.map(({ bloc }) => bloc.leader),
     ...seasons.flatMap(({ ranked }) => ranked.map(({ nominee }) => nominee.organisationId)),
-    ...grants.map(({ organisationId }) => organisationId),
+    ...[...grants, ...registerRows].map(({ organisationId }) => organisationId),
   ]);
 
   const today = toLocalDate(deps.clock.now());
   const issuerCode = findLatestIssuerCode(ownPapers, alliance.id);
+  const signsAs = findLatestFiled(ownPapers, alliance.id)?.signer.signsAs ?? "own";
   const { voidedIds } = valid;
-  return { issuerCode, alliance, period, today, blocs, seasons, sent, grants, voidedIds, organisations };
+  const registerAwards = listRegisterAwards(registerRows, valid.grants, { alliance, organisations });
+  return {
+    issuerCode,
+    signsAs,
+    alliance,
+    period,
+    today,
+    blocs,
+    seasons,
+    sent,
+    grants,
+    registerAwards,
+    voidedIds,
+    organisations,
+  };
+}
+
+/** The register is kept by the award's year, and a decision of a half-year may be for an earlier one. */
+async function loadRegisterRows(deps: RecordDeps, alliance: Organisation, period: ResultsPeriod) {
+  const alliances = alliance.predecessors.length > 0 ? await deps.registry.listAlliances() : [alliance];
+  const provinces = listProvinces([alliance.id], alliances);
+  const years = Array.from(
+    { length: period.part === "year" ? 1 : 1 + maxYearsToDecision },
+    (_, age) => period.year - age,
+  );
+  const rows = await Promise.all(years.map((year) => loadRegisterYear(deps, provinces, year)));
+  return selectReportedRows(rows.flat(), period);
+}
+
+const registerPageSize = 2000;
+
+async function loadRegisterYear({ awardRegister }: RecordDeps, provinces: readonly string[], year: number) {
+  const rows: RegisterRow[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await awardRegister.listByYear({ year, provinces, hasEntries: true, limit: registerPageSize, cursor });
+    rows.push(...page.items);
+    cursor = page.next;
+  } while (cursor !== undefined);
+  return rows;
 }
 
 /** Leaves out a winner that was withdrawn or refused afterwards, as the blocs' page does. */

@@ -3,10 +3,12 @@ import {
   nameProvince,
 } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
+import { paperCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { WordDocument, WordParagraph } from "#schemas/documents/word-document.ts";
 import { getIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { formatLocality } from "#schemas/values/province-name.ts";
+import { countRecipients } from "../grants/outside-grant.rules.ts";
 import {
   firstDayOfPeriod,
   formatPeriodInVietnamese,
@@ -55,7 +57,7 @@ export function buildProvinceReport(records: ProvinceRecords): WordDocument {
       ...(records.blocs.length > 0 ? ["Các khối thi đua"] : []),
       "Lưu: VT",
     ],
-    signature: ["CHỦ TỊCH"],
+    signature: [paperCapacities[records.signsAs].above, "CHỦ TỊCH"].filter((line) => line !== undefined),
     appendix: buildProvinceTables(records),
   };
 }
@@ -63,15 +65,24 @@ export function buildProvinceReport(records: ProvinceRecords): WordDocument {
 function describeAwards(records: ProvinceRecords): WordParagraph[] {
   const { alliance, period } = records;
   const results = summariseAwards(records);
-  if (results.length === 0) return [placeholder(`kết quả khen thưởng ${formatPeriodInVietnamese(period)}`)];
+  if (results.length + records.registerAwards.length === 0)
+    return [placeholder(`kết quả khen thưởng ${formatPeriodInVietnamese(period)}`)];
 
   return [
     paragraph(introduceAwards(records)),
     ...results.map((result) =>
       paragraph(`- ${nameProvince(getAward(result.award).name.vi, alliance)}: ${describeResult(result, period)}.`),
     ),
+    ...describeRegisterAwards(records, results.length > 0 ? "Ngoài ra, theo sổ khen thưởng:" : "Theo sổ khen thưởng:"),
     placeholder("khen thưởng chưa nêu ở trên, kể cả của Liên minh Hợp tác xã Việt Nam và cơ quan khác, nếu có"),
   ];
+}
+
+function describeRegisterAwards({ registerAwards }: ProvinceRecords, lead: string): WordParagraph[] {
+  const lines = [...Map.groupBy(registerAwards, (award) => award.title)].map(
+    ([name, awards]) => `- ${name}: ${formatRecipients(countRecipients(awards))} được tặng.`,
+  );
+  return lines.length === 0 ? [] : [lead, ...lines].map((line) => paragraph(line));
 }
 
 function introduceAwards({ period, today }: ProvinceRecords): string {

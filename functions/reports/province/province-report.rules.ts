@@ -1,9 +1,9 @@
 import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
-import { type AwardCode, awardCodes } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, awardCodes, type NomineeKind } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
-import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
+import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { lineAwardState, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type AnsweredSubmission, countRecipients, type OutsideGrant } from "../grants/outside-grant.rules.ts";
 import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "../results/period.rules.ts";
@@ -13,6 +13,15 @@ import { formatCount } from "../word-parts.rules.ts";
 /** A nominee that its bloc chose, and the award for which it did. */
 export type RankedNominee = Pick<Nomination, "nominee"> & NonNullable<Nomination["blocResult"]>;
 
+/** An award of the register that none of the province's own papers has granted or reported. */
+export type RegisterAward = {
+  readonly name: string;
+  readonly nomineeKind: NomineeKind;
+  readonly organisationId: string;
+  readonly title: string;
+  readonly citation: string;
+};
+
 /**
  * A province's records for a report. A year has the papers for its awards, whenever they were sent or answered. A
  * half-year has the papers that are dated in it.
@@ -20,6 +29,8 @@ export type RankedNominee = Pick<Nomination, "nominee"> & NonNullable<Nomination
 export type ProvinceRecords = {
   /** The code of the paper that the alliance filed last. */
   readonly issuerCode?: string | undefined;
+  /** How that paper was signed. */
+  readonly signsAs: ProvinceSubmission["signer"]["signsAs"];
   readonly alliance: Organisation;
   readonly period: ResultsPeriod;
   readonly today: LocalDate;
@@ -28,6 +39,7 @@ export type ProvinceRecords = {
   readonly seasons: readonly { readonly name: string; readonly ranked: readonly RankedNominee[] }[];
   readonly sent: readonly AnsweredSubmission[];
   readonly grants: readonly OutsideGrant[];
+  readonly registerAwards: readonly RegisterAward[];
   /** The entries of the grants that were refused or withdrawn afterwards. */
   readonly voidedIds: ReadonlySet<Id>;
   /** The blocs' leaders and winners, and the recipients' units. */

@@ -9,7 +9,7 @@ import { describeOtherOutcomes, type ProvinceRecords, summariseAwards } from "./
 
 /** Builds the report's appendix, without the tables that would be empty. */
 export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
-  const { alliance, blocs, grants, organisations } = records;
+  const { blocs, organisations } = records;
   const names = new Map(organisations.map(({ id, name }) => [id, name]));
   const hasPledges = blocs.some(({ pledged }) => pledged > 0);
   const tables: WordTable[] = [
@@ -27,18 +27,29 @@ export function buildProvinceTables(records: ProvinceRecords): WordTable[] {
     {
       caption: "Tập thể, cá nhân được khen thưởng",
       columns: ["Tên tập thể, cá nhân", "Đơn vị", "Danh hiệu, hình thức", "Quyết định"],
-      rows: grants.toSorted(compareGrants).map(({ name, organisationId, outsiderPost, award, number, date }) => {
-        const unit = outsiderPost ?? names.get(organisationId) ?? "";
-        return [
-          name,
-          unit === name ? "" : unit,
-          nameProvince(getAward(award).name.vi, alliance),
-          `${number} ngày ${formatShortDate(date)}`,
-        ];
-      }),
+      rows: listAwardees(records).map(({ name, unit, title, citation }) => [
+        name,
+        unit === name ? "" : unit,
+        title,
+        citation,
+      ]),
     },
   ];
   return tables.filter(({ rows }) => rows.length > 0);
+}
+
+/** The grants of the province's own papers come first, as in the report's text. */
+function listAwardees({ alliance, grants, registerAwards, organisations }: ProvinceRecords) {
+  const names = new Map(organisations.map(({ id, name }) => [id, name]));
+  return [
+    ...grants.toSorted(compareGrants).map(({ name, organisationId, outsiderPost, award, number, date }) => ({
+      name,
+      unit: outsiderPost ?? names.get(organisationId) ?? "",
+      title: nameProvince(getAward(award).name.vi, alliance),
+      citation: `${number} ngày ${formatShortDate(date)}`,
+    })),
+    ...registerAwards.map((award) => ({ ...award, unit: names.get(award.organisationId) ?? "" })),
+  ];
 }
 
 function buildProposalTable(records: ProvinceRecords): WordTable {

@@ -18,6 +18,7 @@ import {
   type RowAwardState,
 } from "#schemas/rules/award-standing.rules.ts";
 import { verifyPathForCitation } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { namesTeam } from "#schemas/values/person-name.ts";
 import { registerMessages } from "./register.messages.ts";
 
 export type RegisterLine = AwardStanding<RowAwardState, string> & {
@@ -79,12 +80,12 @@ export function toRegisterLines(
   });
 }
 
-function getNomineeKind(row: RegisterRow, unit: Organisation | undefined): NomineeKind {
+export function getNomineeKind(row: RegisterRow, unit: Organisation | undefined): NomineeKind {
   if ("issuer" in row) return row.nomineeKind;
 
-  // A data file gives no kind, and lists a collective's award under its own name.
-  const hasUnitName = row.nominee === unit?.name;
-  return row.dossier?.kind ?? (hasUnitName ? "collective" : "individual");
+  // A data file gives no kind, and lists a collective's award under any wording of its name.
+  const isCollective = row.nominee === unit?.name || namesTeam(row.nominee);
+  return row.dossier?.kind ?? (isCollective ? "collective" : "individual");
 }
 
 /** The public page of a decision, for a viewer who may not open the dossier. */

@@ -29,7 +29,7 @@ export const ballotMessages = defineMessages({
     reasonHint:
       "Xin nêu rõ giấy tờ hoặc số liệu, và không để lộ ông/bà là ai. Nếu hồ sơ được trả lại, ai đọc hồ sơ hoặc biên bản cũng thấy nguyên văn lý do này; nếu không, lý do không đến với ai.",
     asksForMore: "Hồ sơ chỉ được trả lại sau khi kiểm phiếu.",
-    noEarlierAwards: "Đối tượng không có lưu ý về khen thưởng trước đây thì Liên minh chưa ghi nhận khen thưởng nào.",
+    noEarlierAwards: "Đối tượng không có lưu ý về khen thưởng trước đây thì Liên minh chưa ghi nhận khen thưởng nào cao hơn giấy khen.",
     dossier: "Đọc hồ sơ",
     hasDeclared: "Có khen thưởng tự khai, chưa xác nhận",
     showBeside: "Hiện hồ sơ ở bên trái",
@@ -145,7 +145,7 @@ export const ballotMessages = defineMessages({
     reasonHint:
       "Name the paper or figure, and do not identify yourself. If the dossier is returned, every reader of the dossier or the minutes sees your words unchanged. Otherwise they reach nobody.",
     asksForMore: "A dossier is returned only after the count.",
-    noEarlierAwards: "A nominee without a note on earlier awards has none on record.",
+    noEarlierAwards: "A nominee without a note on earlier awards has none on record above a commendation.",
     dossier: "Read the dossier",
     hasDeclared: "It declares awards that are not yet confirmed",
     showBeside: "Show the dossier on the left",

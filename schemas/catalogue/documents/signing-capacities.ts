@@ -34,6 +34,18 @@ export type SigningCapacity = keyof typeof signingCapacities;
 /** The capacities that may sign award decisions. The others are assumed to be for lesser documents only. */
 export const decisionSigningCapacities = ["own", "deputy", "acting"] as const satisfies readonly SigningCapacity[];
 
+const standingBoard = { body: "Thường trực", above: "TM. THƯỜNG TRỰC" } as const;
+const chairman = { body: "Chủ tịch", above: undefined } as const;
+
+/** The capacities in which an alliance's own papers are signed. `body` is who decides. */
+export const paperCapacities = {
+  own: { ...signingCapacities.own, ...chairman },
+  deputy: { ...signingCapacities.deputy, ...chairman },
+  acting: { ...signingCapacities.acting, ...chairman },
+  board: { ...signingCapacities.own, ...standingBoard },
+  "board-deputy": { ...signingCapacities.deputy, ...standingBoard },
+} as const;
+
 /**
  * The bodies in whose name awards are decided, with the wording above the text, after `của` and above the signature.
  */

@@ -50,7 +50,7 @@ export function wordNominee(nominee: TypedNominee, unit: WordedUnit | undefined)
 const toPlainText = (text: string): string => text.normalize("NFC").replaceAll(/\s+/gu, " ").trim();
 
 /** Names of other languages keep their spelling. */
-function capitaliseName(name: string): string {
+export function capitaliseName(name: string): string {
   const words = name.split(" ");
   return words.every(isVietnameseSyllable) ? words.map((word) => upperFirst(word.toLowerCase())).join(" ") : name;
 }

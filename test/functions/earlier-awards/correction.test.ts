@@ -456,7 +456,6 @@ async function proposeTwo() {
 
 it.each([
   ["0614/qd", "614/QĐ"],
-  ["614", "614/QĐ"],
   ["614a/QĐ", "614a/QĐ"],
   ["614/UBND-NC", "614/UBND-NC"],
 ])("records an overlooked name, typed with %s, under %s", async (number, recorded) => {

@@ -438,6 +438,7 @@ describe("a province's season", () => {
       "/campaigns",
       "/submissions",
       "/province/old-awards?alliance=lm-kon-tum",
+      "/province/report.docx?alliance=lm-kon-tum&year=2022&part=H2",
       "/province/report.docx?alliance=lm-kon-tum&year=2022&part=H1",
     ]);
   });

@@ -67,6 +67,22 @@ it("opens one season for a form that is sent twice, in the province's list only"
   expect((await post({}, undefined, "binh")).status, "the same name elsewhere").toBe(303);
 });
 
+it("suggests the last annual season's awards, and not those of a later theme", async () => {
+  await post({});
+  await post({
+    kind: "thematic",
+    name: "Chuyên đề",
+    opens: "2022-10-05",
+    closes: "2022-12-20",
+    awards: "COMMENDATION",
+  });
+  expect(await deps.registry.listSeasons("lm-kon-tum")).toMatchObject([{ kind: "thematic" }, { kind: "annual" }]);
+
+  const { forms } = parsePage(await openProvinceSeason(deps, aSignedInRequest(signedInAs("lan"))));
+  const ticked = forms.flatMap((form) => form.querySelectorAll("[name=awards][checked]"));
+  expect(ticked.map((box) => box.getAttribute("value"))).toEqual(["FLAG_PROVINCE"]);
+});
+
 it("gives the province's officers a card, and no email on the national system", async () => {
   await post({});
   const listCards = async (who: string) =>

@@ -41,8 +41,8 @@ async function serveDuplicateForm(deps: ResolveDeps, request: ResolveRequest): P
   if (refusal) return refusal;
 
   const { id } = nomination;
-  const { duplicate, namesake } = await findOpenRivals(deps, nomination);
-  const rival = duplicate ?? namesake;
+  const { duplicate, namesake, lookAlike } = await findOpenRivals(deps, nomination);
+  const rival = duplicate ?? namesake ?? lookAlike;
   const refuser = findAwardRefusalSeat(viewer, nomination) ?? seat;
   const needsSecondPerson = !mayEndAlone(nomination, refuser.role);
 

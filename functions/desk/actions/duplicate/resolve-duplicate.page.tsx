@@ -1,3 +1,4 @@
+import { concernMessages } from "#functions/nominations/concerns/concerns.messages.ts";
 import { dossierMessages } from "#functions/nominations/dossier/dossier.messages.ts";
 import type { Rival } from "#functions/nominations/eligibility/duplicates.rules.ts";
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
@@ -66,7 +67,11 @@ export function ResolveDuplicatePage({ nomination, rival, needsSecondPerson, for
           </a>
         </p>
       ) : (
-        <p>{messages.recorded(rival.year)}</p>
+        <p>
+          {rival.name === undefined
+            ? messages.recorded(rival.year)
+            : concernMessages[language].lookAlikeIn(rival.name, rival.year)}
+        </p>
       )}
       <ConfirmStep
         action={routes.deskNominationDuplicate(nomination.id)}

@@ -24,6 +24,9 @@ export const otherAwardField = (key: string) => `award-${key}` as const;
 /** An entry, by its index, and the award that it was granted. Without `award` it was refused. */
 export type Outcome = { readonly entry: number; readonly award: AwardCode | undefined };
 
+/** The number is cited as it is typed, and only its code says whose paper it is. A date after it is no code. */
+const numberWithCode = /^\D*\d[\d./]*\p{L}? ?[/ –-] ?(?!ngày|năm|của)\p{L}{2}/iu;
+
 /** The number and date of a grantor's paper. */
 export function paperFields(language: Language, submission: ProvinceSubmission, today: LocalDate) {
   const messages = answerMessages[language];
@@ -34,7 +37,7 @@ export function paperFields(language: Language, submission: ProvinceSubmission, 
       error: messages.numberError,
       maxChars: 60,
       width: "medium",
-      schema: { safeParse: (text) => ({ success: /\d/u.test(text) }) },
+      schema: { safeParse: (text) => ({ success: numberWithCode.test(text.normalize("NFC")) }) },
     }),
     date: field.date({ label: messages.date, min: getStandingNumber(submission).date, max: today }),
   };

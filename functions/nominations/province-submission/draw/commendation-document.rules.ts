@@ -1,3 +1,4 @@
+import { paperCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { CertificateHolder, PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { Article, DecisionDocument } from "#schemas/documents/document.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
@@ -38,7 +39,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
   const { alliance, season, nominations, number, issuerCode, date, register, statute } = facts;
   const sharedMerit = facts.sharedMerit && wordMerit(facts.sharedMerit);
   const issuer = formatIssuerName(alliance.name);
-  const decidedBy = `Chủ tịch ${issuer}`;
+  const decidedBy = `${paperCapacities[facts.signer.signsAs].body} ${issuer}`;
   const shared = {
     ...buildLetterhead(facts),
     mode: "configured",

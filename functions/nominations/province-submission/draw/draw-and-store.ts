@@ -3,6 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { capitaliseName } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
 import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
@@ -63,7 +64,7 @@ export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<D
   const isNumberTaken = await deps.submissions.isNumberTaken({ allianceId: alliance.id, kind, date, number });
   if (isNumberTaken) return { outcome: "number-taken" };
 
-  const signer = { ...posted.signer, name: withoutAcademicTitles(posted.signer.name) };
+  const signer = { ...posted.signer, name: capitaliseName(withoutAcademicTitles(posted.signer.name)) };
   const input = { ...posted, signer, existing: await reloadDrafts(deps, posted.existing) };
   const { facts, rankings } = await loadDocumentFacts(deps, input);
 

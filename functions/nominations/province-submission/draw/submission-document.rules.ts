@@ -1,5 +1,5 @@
 import { type AwardCode, getAward, isStateAward, isPaperAward } from "#schemas/catalogue/awards.ts";
-import { signingCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
+import { paperCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { awardGrantors } from "#schemas/catalogue/grantors.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
@@ -76,10 +76,15 @@ export const buildIssuerHeading = (alliance: Alliance): { issuer: string[]; plac
 });
 
 export function buildLetterhead({ alliance, signer }: Pick<SubmissionFacts, "alliance" | "signer">) {
-  const { line, title } = signingCapacities[signer.signsAs];
+  const { above, line, title } = paperCapacities[signer.signsAs];
   return {
     ...buildIssuerHeading(alliance),
-    signature: { ...(line !== undefined && { instead: line }), title, name: signer.name },
+    signature: {
+      ...(above !== undefined && { above }),
+      ...(line !== undefined && { instead: line }),
+      title,
+      name: signer.name,
+    },
   };
 }
 

@@ -37,7 +37,7 @@ describe("a medal on record under the nominee's name", () => {
     expect(String(table.body)).not.toContain('name="approve"');
   });
 
-  it.each<Partial<PastAward>>([{ revokedBy: "9/QĐ" }, { award: "MERIT_BCH" }, { nominee: "Lê Ân" }])(
+  it.each<Partial<PastAward>>([{ revokedBy: "9/QĐ" }, { award: "MERIT_BCH" }, { nominee: "Lê Ba" }])(
     "is no concern of a marked namesake if it has %j",
     async (past) => {
       await recordMedal(past);
@@ -45,6 +45,23 @@ describe("a medal on record under the nominee's name", () => {
       expect(await listKinds()).toEqual([]);
     },
   );
+
+  it("names a holder with other accents and blocks nothing, until the desk tells them apart", async () => {
+    await recordMedal({ nominee: "Lê Ân" });
+    await deps.nominateAt("appraisal", { award });
+    expect(await listKinds()).toEqual(["namesake"]);
+    expect(textOf(await deps.pages.review())).toContain("Lê Ân ở đơn vị này, có họ tên chỉ khác dấu");
+
+    await deps.resolve("namesake-2015", "Khác năm sinh");
+    await refreshConcerns(deps, [await deps.find()]);
+    expect(await listKinds()).toEqual(["told-apart"]);
+  });
+
+  it("ignores other accents for an award that may be repeated", async () => {
+    await recordMedal({ nominee: "Lê Ân", award: "FIGHTER_BASE", year: 2022 });
+    await deps.nominateAt("appraisal", { award: "FIGHTER_BASE" });
+    expect(await listKinds()).not.toContain("namesake");
+  });
 
   it.each([
     ["award-2015", { award }],
@@ -130,4 +147,18 @@ describe("what happens to a unit during a vote", () => {
     await sweepDeadlines(deps);
     expect(textOf(await deps.pages.table())).toContain("Đã được tặng năm 2015");
   });
+});
+
+it.each([
+  [["COMMENDATION"], false],
+  [["COMMENDATION", "MERIT_PROVINCE"], true],
+])("lists the earlier awards %j for a higher one, with a mark: %s", async (codes, isMarked) => {
+  for (const code of codes) await recordMedal({ award: code, year: 2021 });
+  await deps.nominateAt("council-vote");
+  await deps.openVote();
+
+  const ballot = textOf(await deps.pages.ballot());
+  expect(ballot).toContain("Giấy khen của Liên minh");
+  expect(ballot).not.toMatch(/chưa ghi nhận khen thưởng nào\./u);
+  expect(/đã từng được khen thưởng/iu.test(ballot)).toBe(isMarked);
 });

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { paperNumberField } from "#functions/nominations/province-submission/paper-number.rules.ts";
 import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -82,4 +83,19 @@ it("cites one day's submissions in the order of the register", () => {
     provinceSubmission: { id: number, number, date: "2022-10-10", issuer: "Liên minh" },
   }));
   expect(listSubmissionCitations(nominations).map(({ number }) => number)).toEqual(numbers);
+});
+
+it.each([
+  ["32/QĐ-UBND", true],
+  ["Số 32a / qd-ubnd", true],
+  ["32/2022/QĐ-UBND", true],
+  ["1.032-QĐ/TU", true],
+  ["32", false],
+  ["32a", false],
+  ["32/2022", false],
+  ["QĐ số 32", false],
+  ["32 ngày 5/1/2023", false],
+])("an answer's number %s has its code: %s", (number, isTaken) => {
+  const { number: numberField } = paperFields("vi", { date: "2023-01-02" } as never, "2023-01-05");
+  expect("value" in numberField.read(new URLSearchParams({ number }), "number", "vi")).toBe(isTaken);
 });

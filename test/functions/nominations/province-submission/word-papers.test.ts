@@ -15,8 +15,15 @@ afterEach(() => deps.close());
 
 const readWord = async (id: string) => listParagraphs(await deps.request("lan", `${id}?file=word`));
 
-async function drawDecision(lines: readonly string[]): Promise<string> {
-  const fields = { number: "7", date: "10/10/2022", signer: "Trần Bình", signsAs: "deputy", lines: lines.join("\n") };
+async function drawDecision(lines: readonly string[], more = {}): Promise<string> {
+  const fields = {
+    number: "7",
+    date: "10/10/2022",
+    signer: "Trần Bình",
+    signsAs: "deputy",
+    lines: lines.join("\n"),
+    ...more,
+  };
   const { headers } = await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields });
   return headers!["location"]!.split("/").at(-1)!;
 }
@@ -34,6 +41,13 @@ it.each(["MERIT_PROVINCE", "MERIT_CHAIR_PAPER"] as const)("offers a submission f
   expect(page.text.match(/Nếu đổi tên, hình thức khen thưởng, số hoặc ngày/gu)).toHaveLength(2);
   expect((await readWord(id)).join("|")).toMatch(
     /Số: 03\/TTr-LMHTX.*ngày 10 tháng 10 năm 2022\|TỜ TRÌNH.*Kính gửi: .*Căn cứ .*quyết định\.\/\..*CHỦ TỊCH\|Trần Bình\|PHỤ LỤC.*\(Kèm theo Tờ trình số 03.*\|01\|Bà Lê Ánh\|/u,
+  );
+});
+
+it("prints a signer for the standing board, with her name in capitals", async () => {
+  const id = await drawDecision(["Lê Ánh; htx-po-ko; Kế toán"], { signer: "trần thị bình", signsAs: "board-deputy" });
+  expect((await readWord(id)).join("|")).toMatch(
+    /THƯỜNG TRỰC LIÊN MINH.*TM\. THƯỜNG TRỰC\|KT\. CHỦ TỊCH\|PHÓ CHỦ TỊCH\|Trần Thị Bình/u,
   );
 });
 
