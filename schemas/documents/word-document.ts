@@ -33,9 +33,11 @@ export type WordDocument = {
   /** The document type, such as `BÁO CÁO`. The lines of `subject` are printed below it. */
   readonly kind: string;
   readonly subject: readonly string[];
-  readonly body: readonly WordParagraph[];
+  readonly body: readonly (WordParagraph | WordTable)[];
   readonly recipients: readonly string[];
   readonly signature: readonly string[];
+  /** A second signer, such as the secretary of a meeting, who signs on the left. The recipients then follow below. */
+  readonly secondSignature?: readonly string[];
   /** The name below the space for the signature. */
   readonly signer?: string;
   /** The title of the appendix, and the line that names its document. */

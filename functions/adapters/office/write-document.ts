@@ -1,5 +1,5 @@
 import { Document, Header, Packer, PageNumber, Paragraph, type Table, TextRun } from "docx";
-import type { WordDocument, WordParagraph } from "#schemas/documents/word-document.ts";
+import type { WordDocument, WordParagraph, WordTable } from "#schemas/documents/word-document.ts";
 import { punctuateList } from "#schemas/rules/paper-wording.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { stripInvalidXmlChars } from "./office-parts.ts";
@@ -38,9 +38,11 @@ export function writeDocument(document: WordDocument): Promise<Uint8Array> {
             ...document.subject.map((line) => textParagraph(line, centred, { bold: true })),
             horizontalRule(mm(50), textWidth),
             // The signature must not be on a page without any body text.
-            ...document.body.map((one, index) => buildBodyParagraph(one, index === document.body.length - 1)),
+            ...document.body.flatMap<Paragraph | Table>((part, index) =>
+              "rows" in part ? buildCaptionedTable(part) : buildBodyParagraph(part, index === document.body.length - 1),
+            ),
             textParagraph("", { keepNext: true }),
-            buildSignatureBlock(document),
+            ...buildSignatureBlock(document),
             ...buildAppendix(document),
           ],
         },
@@ -84,20 +86,29 @@ function buildLetterhead({ issuer, code, place, year, number = " ".repeat(7), da
   );
 }
 
-const buildSignatureBlock = ({ recipients, signature, signer }: WordDocument): Table =>
-  buildTwoColumns(
-    Math.round(textWidth / 2),
-    [
-      textParagraph("Nơi nhận:", {}, { bold: true, italics: true, ...fontSize(12) }),
-      ...punctuateList(recipients).map((recipient) => textParagraph(`- ${recipient}`, {}, fontSize(11))),
-    ],
-    [
-      ...signature.map((line) => textParagraph(line, centred, { bold: true })),
-      ...(signer === undefined
-        ? []
-        : [textParagraph(signer, { ...centred, spacing: { before: mm(28) } }, { bold: true })]),
-    ],
-  );
+function buildSignatureBlock({ recipients, signature, secondSignature, signer }: WordDocument): (Paragraph | Table)[] {
+  const half = Math.round(textWidth / 2);
+  const recipientList = [
+    textParagraph("Nơi nhận:", {}, { bold: true, italics: true, ...fontSize(12) }),
+    ...punctuateList(recipients).map((recipient) => textParagraph(`- ${recipient}`, {}, fontSize(11))),
+  ];
+  if (!secondSignature) return [buildTwoColumns(half, recipientList, buildSignature(signature, signer))];
+  return [
+    buildTwoColumns(half, buildSignature(secondSignature, ""), buildSignature(signature, signer)),
+    ...recipientList,
+  ];
+}
+
+const buildSignature = (titles: readonly string[], signer: string | undefined): Paragraph[] => [
+  ...titles.map((line) => textParagraph(line, centred, { bold: true })),
+  ...(signer === undefined ? [] : [textParagraph(signer, { ...centred, spacing: { before: mm(28) } }, { bold: true })]),
+];
+
+const buildCaptionedTable = (table: WordTable): (Paragraph | Table)[] => [
+  ...(table.caption === "" ? [] : [textParagraph(table.caption, { style: "Heading2" })]),
+  buildDataTable(table),
+  textParagraph(""),
+];
 
 /** Always ends with a paragraph, which Word requires after a table. */
 const buildAppendix = ({ appendix: tables, appendixHeading: heading }: WordDocument): (Paragraph | Table)[] =>
@@ -112,9 +123,5 @@ const buildAppendix = ({ appendix: tables, appendixHeading: heading }: WordDocum
               horizontalRule(mm(50), textWidth),
             ]
           : []),
-        ...tables.flatMap((table) => [
-          ...(table.caption === "" ? [] : [textParagraph(table.caption, { style: "Heading2" })]),
-          buildDataTable(table),
-          textParagraph(""),
-        ]),
+        ...tables.flatMap(buildCaptionedTable),
       ];

@@ -29,7 +29,8 @@ export const ballotMessages = defineMessages({
     reasonHint:
       "Xin nêu rõ giấy tờ hoặc số liệu, và không để lộ ông/bà là ai. Nếu hồ sơ được trả lại, ai đọc hồ sơ hoặc biên bản cũng thấy nguyên văn lý do này; nếu không, lý do không đến với ai.",
     asksForMore: "Hồ sơ chỉ được trả lại sau khi kiểm phiếu.",
-    noEarlierAwards: "Đối tượng không có lưu ý về khen thưởng trước đây thì Liên minh chưa ghi nhận khen thưởng nào cao hơn giấy khen.",
+    noEarlierAwards:
+      "Đối tượng không có lưu ý về khen thưởng trước đây thì Liên minh chưa ghi nhận khen thưởng nào cao hơn giấy khen.",
     dossier: "Đọc hồ sơ",
     hasDeclared: "Có khen thưởng tự khai, chưa xác nhận",
     showBeside: "Hiện hồ sơ ở bên trái",

@@ -25,6 +25,7 @@ import { CancelledBallotsNotice, type NamedCancellation } from "./cancelled-ball
 import { describeCount } from "./conference-form.rules.ts";
 import { findExcessVotes, listRunnersUp } from "./conference.rules.ts";
 import { ReturnedVersions } from "./returned-versions.page.tsx";
+import { MinutesToSignLink } from "./to-sign/minutes-link.page.tsx";
 
 export type MeetingPageProps = {
   readonly season: Season;
@@ -69,9 +70,12 @@ export function BlocMeetingPage(props: MeetingPageProps) {
       <MeetingResults meeting={meeting} />
       <ListedConcerns nominees={props.nominees} />
       {props.isOrganiser && meeting.state === "draft" && (
-        <p class="action">
-          <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
-        </p>
+        <>
+          <p class="action">
+            <a href={newMeetingPath(season, bloc)}>{messages.edit}</a>
+          </p>
+          <MinutesToSignLink season={season} bloc={bloc} hasResult />
+        </>
       )}
       <MinutesFiles {...props} path={routes.meeting(meeting.id)} />
       {mayAnswer && <Actions {...props} />}

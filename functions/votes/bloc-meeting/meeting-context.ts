@@ -42,13 +42,14 @@ export async function loadBlocInSeason(
 }
 
 /** What a meeting's result is entered against, with the history that its confirmation checks. */
-type MeetingContext = MeetingChoices &
+export type MeetingContext = MeetingChoices &
   Pick<BlocMeeting, "cancelledBefore"> &
   Pick<WaitingListWithHistory, "clusterYear" | "meetings" | "openings"> & {
     /** Set if a cancelled ballot on one of the nominees must be repeated, so that a meeting cannot decide. */
     readonly ballotObstacle: MeetingObstacle | undefined;
     /** The nominations whose corrected score the meeting must wait for. Read after `openings`, which a later one raises. */
     readonly awaitingScore: readonly ListedNomination[];
+    readonly memberUnits: readonly Organisation[];
     readonly listed: readonly ListedNomination[];
     readonly ineligible: readonly IneligibleNomination[];
   };
@@ -64,7 +65,7 @@ export async function loadMeetingChoices(
     deps.registry.findOrganisations(bloc.members),
   ]);
 
-  const members = units.filter((unit) => isStillMember(unit, bloc, waiting, today));
+  const members = units.filter((unit) => isStillMember(unit, bloc, waiting, today)).toSorted(compareByName);
   const { listed, ineligible } = splitByEligibility(waiting, now);
   const nominees = await loadNominees(deps, bloc, listed);
 
@@ -77,7 +78,7 @@ export async function loadMeetingChoices(
     ? {
         season,
         clusterId: bloc.id,
-        alliances: members.toSorted(compareByName),
+        alliances: members,
         regulations: await deps.registry.listRegulations(),
         ofYear: waiting.ofYear,
         freePlaces: places.flags,
@@ -92,6 +93,7 @@ export async function loadMeetingChoices(
     season,
     early,
     members: members.length,
+    memberUnits: members,
     conference,
     listed,
     ineligible,

@@ -22,8 +22,16 @@ import {
 } from "./meeting-context.ts";
 import { RecordMeetingPage } from "./record-meeting.page.tsx";
 import { keepMinutedRanks } from "./returned-versions.rules.ts";
+import { writeMeetingMinutes } from "./to-sign/write-meeting-minutes.ts";
 
-const dependencies = [providers.clock, providers.hasher, providers.nominations, providers.registry, providers.sessions];
+const dependencies = [
+  providers.clock,
+  providers.hasher,
+  providers.makeDocument,
+  providers.nominations,
+  providers.registry,
+  providers.sessions,
+];
 
 /** As many as one vote can list. */
 const maxIgnored = 250;
@@ -50,6 +58,9 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
     const obstacle = findObstacle(choices, bloc, canBeConfirmed);
     if (obstacle)
       return htmlReply(pageContext, RecordMeetingPage, { ...props, obstacle }, request.method === "GET" ? 200 : 409);
+
+    if (request.method === "GET" && query.get("file") === "word")
+      return writeMeetingMinutes(deps, viewer, { season, bloc, choices, draft });
 
     return serveForm(request, {
       form: blocMeetingForm(pageContext.language, choices),

@@ -16,6 +16,7 @@ import { LeftOutList } from "../session/open/open-session.page.tsx";
 import { type MeetingObstacle, blocMeetingMessages } from "./bloc-meeting.messages.ts";
 import { ReturnedNotice } from "./bloc-meeting.page.tsx";
 import { waitingDossierMessages } from "./dossiers/waiting-dossiers.messages.ts";
+import { MinutesToSignLink } from "./to-sign/minutes-link.page.tsx";
 
 type Props = {
   readonly season: Season;
@@ -54,6 +55,7 @@ export function RecordMeetingPage(props: Props) {
           <a href={waitingDossiersPath(season, bloc)}>{waitingDossierMessages[language].link}</a>
         </p>
       )}
+      {form && <MinutesToSignLink season={season} bloc={bloc} hasResult={draft !== undefined} />}
       {form && <EarlyVoteNotice early={early} />}
       <ListedConcerns nominees={nominees} />
       <LeftOutList ineligible={ineligible} />

@@ -50,7 +50,7 @@ function describeAwardThreshold(session: Session, award: AwardCode): string[] {
   return parts.length === 0 ? [] : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
 }
 
-function formatShare(passing: VoteRule["passing"]): string {
+export function formatShare(passing: VoteRule["passing"]): string {
   if (passing === "majority") return messages.majority;
   return messages.atLeast("percent" in passing ? `${passing.percent}%` : `${passing.parts}/${passing.of}`);
 }

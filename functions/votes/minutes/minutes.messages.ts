@@ -1,7 +1,7 @@
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 
 /** Official documents write numbers from 1 to 9 with a leading zero. */
-const pad = (count: number | string): string => (count === 0 ? "0" : String(count).padStart(2, "0"));
+export const pad = (count: number | string): string => (count === 0 ? "0" : String(count).padStart(2, "0"));
 
 /** The fixed text of a session's minutes. Always Vietnamese, regardless of the page language. */
 export const minutesMessages = {

@@ -113,9 +113,11 @@ const mergeDuplicateReasons = (reasons: readonly string[]): string[] =>
     return times === 1 ? reason : messages.repeatedReason(reason, times);
   });
 
+type Sitting = Pick<Session, "allianceId" | "body" | "calledAt" | "opensAt" | "regulations">;
+
 /** Cites the register as it was when the members were invited, whatever was entered since. */
-function buildLegalBases(
-  { allianceId, body, regulations: enteredRegulations, opensAt, calledAt = opensAt }: Session,
+export function buildLegalBases(
+  { allianceId, body, regulations: enteredRegulations, opensAt, calledAt = opensAt }: Sitting,
   legalChanges: readonly LegalChange[],
 ): string[] {
   const day = toLocalDate(opensAt);
@@ -206,7 +208,7 @@ function describeChairDecision({
 }
 
 /** Spells a cluster's name out in capitals, with "Liên minh Hợp tác xã" on a line of its own. */
-const toIssuerLines = (name: string): string[] =>
+export const toIssuerLines = (name: string): string[] =>
   name
     .replaceAll(/\bHTX\b/gu, "Hợp tác xã")
     .toLocaleUpperCase("vi")
