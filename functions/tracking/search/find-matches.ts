@@ -15,11 +15,13 @@ export type Matches = {
   readonly units: readonly Organisation[];
   /** The people of that name in other roles, each with the organisation of the seat. */
   readonly holders: readonly (SeatHolder & { readonly organisation: Organisation })[];
+  /** Set if the text is a province or its alliance. In the latter case, its reviewers are among the `holders`. */
+  readonly province?: { readonly alliance: Organisation; readonly reviewers: readonly SeatHolder[] } | undefined;
   readonly hasMore: boolean;
 };
 
 /** What matches the text, in any province. */
-type Candidates = Omit<Matches, "holders"> & { readonly holders: readonly SeatHolder[] };
+type Candidates = Omit<Matches, "holders" | "province"> & { readonly holders: readonly SeatHolder[] };
 
 const maxUnits = 10;
 
@@ -32,19 +34,20 @@ export async function findMatches(
   viewer: Viewer,
   { name: text, province: place }: NameSearch,
 ): Promise<Matches> {
-  const { registry, clock } = deps;
   const managed = findDeskSeat(viewer) ? undefined : await loadManagedProvinces(deps, viewer);
   const provinces = place === undefined ? managed : [place].filter((one) => managed?.includes(one) ?? true);
   if (provinces?.length === 0) return { units: [], holders: [], hasMore: false };
 
-  const alliance = await findNamedAlliance(deps, text);
-  if (alliance && (provinces?.includes(alliance.province) ?? true)) {
-    const seat = { role: "reviewer", organisationId: alliance.id } as const;
-    const reviewers = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
-    return { units: [alliance], holders: reviewers.map((one) => ({ ...one, organisation: alliance })), hasMore: false };
+  const ofAlliance = parseAllianceProvince(text);
+  const province = await loadProvince(deps, ofAlliance ?? normaliseProvince(text), provinces);
+  if (province && ofAlliance !== undefined) {
+    const { alliance, reviewers } = province;
+    const holders = reviewers.map((one) => ({ ...one, organisation: alliance }));
+    return { units: [alliance], holders, province: { alliance, reviewers: [] }, hasMore: false };
   }
 
-  return findUnitsAndPeople(deps, viewer, text, provinces);
+  // Units and people are named like provinces too, such as "HTX Hòa Bình".
+  return { ...(await findUnitsAndPeople(deps, viewer, text, provinces)), province };
 }
 
 /** Without `provinces`, it searches the whole country. */
@@ -128,11 +131,18 @@ async function loadSeatsOf({ registry, clock }: MatchDeps, people: readonly Pers
   return (await Promise.all(perPerson)).flat();
 }
 
-/** A former province means its successor. */
-async function findNamedAlliance({ registry, clock }: MatchDeps, text: string): Promise<Organisation | undefined> {
-  const wanted = parseAllianceProvince(text);
-  if (wanted === undefined) return undefined;
+/** `wanted` is spelt as by `normaliseProvince`. A former province means its successor. */
+async function loadProvince(
+  { registry, clock }: MatchDeps,
+  wanted: string,
+  provinces: readonly string[] | undefined,
+): Promise<Matches["province"]> {
+  const today = toLocalDate(clock.now());
   const alliances = await registry.listAlliances();
   const named = alliances.find(({ province }) => normaliseProvince(province) === wanted);
-  return named && (successorsOn(alliances, toLocalDate(clock.now())).get(named.id) ?? named);
+  const alliance = named && (successorsOn(alliances, today).get(named.id) ?? named);
+  if (!alliance || provinces?.includes(alliance.province) === false) return undefined;
+
+  const reviewers = await registry.listSeatHolders({ role: "reviewer", organisationId: alliance.id }, today);
+  return { alliance, reviewers };
 }

@@ -89,7 +89,7 @@ async function searchAsName(
 ): Promise<Outcome> {
   const results = await searchNames(deps, viewer, text);
   // A registration number can look like a reference.
-  if (results.units.length > 0) return { results };
+  if (results.units.length > 0 || results.province) return { results };
   if (parseContact(text)) return results.people.length > 0 ? { results } : { problem: "contact" };
 
   const isDecisionNumber = /[/\p{L}]/u.test(text) && parseDecisionNumber(text).number !== undefined;

@@ -6,7 +6,7 @@ import { locateDossiers, maxLocatedPerList } from "#functions/work/located/load-
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { RegisterRow } from "#schemas/registry/register-row.ts";
-import type { RoleName } from "#schemas/registry/registry.ts";
+import type { Person, RoleName } from "#schemas/registry/registry.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { successorsOn } from "#schemas/rules/registry/successors.rules.ts";
@@ -59,6 +59,7 @@ export async function searchNames(deps: SearchDeps, viewer: Viewer, text: string
   ]);
 
   return {
+    province: buildProvinceResult(viewer, matches),
     units: buildUnitResults(matches, lists, officers, located),
     people: buildPersonResults(viewer, matches, lists, located),
     nominees: selectLocated(others, located),
@@ -75,6 +76,19 @@ function listAwardProvinces({ provinces, openProvinces }: SearchScope): readonly
 
 type DossierLists = Awaited<ReturnType<typeof loadDossierLists>>;
 type Located = Awaited<ReturnType<typeof locateDossiers>>;
+
+function buildProvinceResult(viewer: Viewer, { province }: Matches): SearchResults["province"] {
+  if (!province) return undefined;
+  return {
+    name: province.alliance.province,
+    reviewers: province.reviewers.map(({ person }) => toContact(viewer, person)),
+  };
+}
+
+/** Only the desk and the administrators see the numbers of others than officers. */
+function toContact(viewer: Viewer, { name, phone }: Person) {
+  return { name, phone: findDeskSeat(viewer) ? phone : undefined };
+}
 
 function buildUnitResults(
   { units }: Matches,
@@ -99,11 +113,10 @@ function buildPersonResults(
   { held, queues }: DossierLists,
   located: Located,
 ): SearchResults["people"] {
-  const showsPhones = findDeskSeat(viewer) !== undefined;
   return holders.map(({ person, role, organisation }) => {
     const heldInSeat = held.filter((_, index) => queues[index]?.seat === role).flat();
     return {
-      contact: { name: person.name, phone: showsPhones ? person.phone : undefined },
+      contact: toContact(viewer, person),
       role: role.role,
       organisation,
       // The chairman's queue also has the dossiers whose decision is with the desk.

@@ -31,6 +31,9 @@ export function parseNameSearch(text: string, provinces: readonly string[]): Nam
 
 function splitProvince(text: string, provinces: readonly string[]): NameSearch {
   const known = new Map(provinces.map((province) => [normaliseProvince(province), province]));
+  // "Thừa Thiên - Huế" is one province, although it ends like a name in another.
+  if (known.has(parseAllianceProvince(text) ?? normaliseProvince(text))) return { name: text, province: undefined };
+
   for (const separator of text.matchAll(separators)) {
     const province = known.get(normaliseProvince(text.slice(separator.index + separator[0].length)));
     if (province !== undefined) return { name: text.slice(0, separator.index).trim(), province };

@@ -19,6 +19,7 @@ export const searchMessages = defineMessages({
     none: "Không thấy đơn vị, người hay hồ sơ nào có tên này. Xin thử vài chữ cuối của tên, ví dụ: Pô Kô. Khen thưởng không có hồ sơ chỉ tìm được bằng họ tên đầy đủ, hoặc trong sổ khen thưởng của đơn vị.",
     more: "Còn kết quả khác. Xin ghi tên đầy đủ hơn, hoặc tìm theo mã hồ sơ.",
     inRegistry: "Tìm tiếp trong danh bạ, cả những đơn vị chưa từng lập hồ sơ",
+    province: (name: string) => `Các hồ sơ đang xét của ${name}`,
     decision: (number: string, year: number) => `Quyết định ${number} năm ${year}`,
     firstAwardees: (shown: number, total: number) =>
       `Đây là ${shown} trong ${total} hồ sơ. Xin mở quyết định để xem đủ danh sách.`,
@@ -45,6 +46,7 @@ export const searchMessages = defineMessages({
     none: "No unit, person or dossier has this name. Try the last words of the name, for example: Pô Kô. An award without a dossier is found only by the whole name, or in its unit’s register.",
     more: "There are more results. Enter more of the name, or search for the reference.",
     inRegistry: "Search the whole registry, including units that never had a dossier",
+    province: (name) => `The open dossiers of ${name}`,
     decision: (number, year) => `Decision ${number} of ${year}`,
     firstAwardees: (shown, total) =>
       `These are ${shown} of ${withCount(total, "dossier")}. Open the decision for the whole list.`,

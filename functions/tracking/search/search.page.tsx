@@ -35,7 +35,10 @@ export type DecisionResult = {
   readonly dossierCount: number;
 };
 
+type ProvinceResult = { readonly name: string; readonly reviewers: readonly Contact[] };
+
 export type SearchResults = {
+  readonly province?: ProvinceResult | undefined;
   readonly decisions?: readonly DecisionResult[];
   readonly units: readonly UnitResult[];
   readonly people: readonly {
@@ -81,13 +84,14 @@ export function SearchPage({ text, now, problem, results }: Props) {
 
 function Results(props: SearchResults & Pick<Props, "now">) {
   const { language } = usePageContext();
-  const { decisions = [], units, people, nominees, awards = [], hasMore, now } = props;
+  const { province, decisions = [], units, people, nominees, awards = [], hasMore, now } = props;
   const { withoutDossier, year: formatYear } = registerMessages[language];
   const messages = searchMessages[language];
   const isEmpty = decisions.length + units.length + people.length + nominees.length + awards.length === 0;
   return (
     <>
-      {isEmpty && <p class="empty">{messages.none}</p>}
+      {province && <ProvinceSection {...province} />}
+      {isEmpty && !province && <p class="empty">{messages.none}</p>}
       {decisions.map((result) => (
         <DecisionSection {...result} now={now} />
       ))}
@@ -126,6 +130,22 @@ function Results(props: SearchResults & Pick<Props, "now">) {
   );
 }
 
+/** A reviewer has no board, but her list has the province's dossiers. */
+function ProvinceSection({ name, reviewers }: ProvinceResult) {
+  const { language, viewer } = usePageContext();
+  const board = `${routes.desk()}?${new URLSearchParams({ province: name }).toString()}`;
+  return (
+    <section>
+      <h2 class="action">
+        <a href={findDeskSeat(viewer) ? board : routes.nominations()}>{searchMessages[language].province(name)}</a>
+      </h2>
+      {reviewers.map((reviewer) => (
+        <ContactLine {...reviewer} role="reviewer" />
+      ))}
+    </section>
+  );
+}
+
 function DecisionSection({ id, number, date, dossiers, dossierCount, now }: DecisionResult & Pick<Props, "now">) {
   const { language, viewer } = usePageContext();
   const messages = searchMessages[language];
@@ -153,6 +173,8 @@ function UnitSection({
   const { language } = usePageContext();
   const messages = searchMessages[language];
   const href = routes.registryOrganisation(unit.id);
+  // Most alliances nominate nobody themselves, which says nothing about their provinces' dossiers.
+  const isAlliance = unit.kind === "provincial-alliance";
   return (
     <section>
       <h2>
@@ -160,11 +182,11 @@ function UnitSection({
       </h2>
       {unit.calledBefore?.[0] && <p class="muted">{messages.formerly(unit.calledBefore.join("; "))}</p>}
       {successor && <p>{messages.mergedInto(successor.name)}</p>}
-      {officers.length === 0 && !successor && <p class="muted">{messages.noOfficer}</p>}
+      {officers.length === 0 && !successor && !isAlliance && <p class="muted">{messages.noOfficer}</p>}
       {officers.map((officer) => (
         <ContactLine {...officer} role="officer" />
       ))}
-      {dossiers?.length === 0 && <p class="muted">{locatedMessages[language].none}</p>}
+      {dossiers?.length === 0 && !isAlliance && <p class="muted">{locatedMessages[language].none}</p>}
       {dossiers?.[0] && <LocatedTable caption={unit.name} dossiers={dossiers} now={now} isOfOneUnit />}
       {(!dossiers || hasMore) && (
         <p class="action">

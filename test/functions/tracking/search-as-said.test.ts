@@ -3,7 +3,9 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
+import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
 import { searchDossiers } from "#functions/tracking/search/search-dossiers.handler.ts";
+import { searchMessages } from "#functions/tracking/search/search.messages.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { decisionFixture } from "#test/functions/decisions/decision-fixture.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
@@ -101,6 +103,31 @@ describe("searching, in order", { shuffle: false }, () => {
       expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
     });
 
+    it.each(["Kon Tum", "tỉnh kontum", "Liên minh HTX tỉnh Kon Tum"])(
+      "offers the province's board for “%s”",
+      async (q) => {
+        const listOffers = async (who: string) =>
+          (await search(q, who)).links
+            .filter(({ text }) => text.includes("đang xét của Kon Tum"))
+            .map(({ href }) => href);
+        expect(await listOffers("admin")).toEqual(["/desk?province=Kon+Tum"]);
+        expect(await listOffers("lan")).toEqual(["/nominations"]);
+        expect(await listOffers("binh")).toEqual([]);
+
+        const { text } = await search(q, "admin");
+        expect(text).toContain("Y Lan");
+        expect(text).not.toContain(searchMessages.vi.none);
+      },
+    );
+
+    it("does not say of an alliance that it has no dossiers", async () => {
+      expect((await search("Liên minh Kon Tum")).text).not.toContain(locatedMessages.vi.none);
+    });
+
+    it("still finds a unit that is named like a province", async () => {
+      expect((await search("Kon Tum")).text).toContain("HTX kon-tum");
+    });
+
     it("reads a former province as its successor", async () => {
       await saveUnit("former", "Liên minh HTX tỉnh Sa Thầy", {
         kind: "provincial-alliance",
@@ -111,6 +138,7 @@ describe("searching, in order", { shuffle: false }, () => {
       await saveUnit(successor.id, successor.name, { ...successor, predecessors: ["former"] });
       expect((await search("HTX đan len, Sa Thầy")).text).toContain("đan len Hoa Mai");
       expect((await search("Liên minh Sa Thầy")).text).toContain("Y Lan, Liên minh HTX tỉnh Kon Tum");
+      expect((await search("Sa Thầy")).text).toContain("đang xét của Kon Tum");
     });
 
     it("finds a closed dossier that stayed with a merged alliance", async () => {
