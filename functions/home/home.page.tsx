@@ -7,12 +7,14 @@ import { uiMessages } from "#functions/platform/messages/ui.messages.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { listCoveredSeats } from "#functions/registry/seats/stand-in/stand-in.rules.ts";
+import { SilentVotesNotice } from "#functions/votes/turnout/silence.page.tsx";
 import { rowMessages } from "#functions/who-may-act/asked/kinds.messages.ts";
 import { type TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
 import { taskMessages } from "./home.messages.ts";
 import { NewAwards } from "./new-awards.page.tsx";
@@ -25,6 +27,8 @@ export type HomeView = {
   readonly viewer: Viewer;
   readonly caption: string;
   readonly rows: readonly TaskRow[];
+  /** The open votes that lack ballots, for the desk and the administrators. */
+  readonly silentVotes: readonly SilentVote[];
   readonly areRowsCut: boolean;
   readonly hasUnreadEarlierAwards: boolean;
   readonly awards: readonly ListedNomination[];
@@ -67,6 +71,7 @@ export function TasksPage(props: Props) {
       {isFirst ? panel : <PageHead title={title} caption={props.caption} />}
       {standsInUntil !== undefined && <p>{messages.standIn(formatLongDate(standsInUntil, language))}</p>}
       {props.featured}
+      <SilentVotesNotice votes={props.silentVotes} />
       {rows.length > 0 && (
         <ol class="home-tasks">
           {rows.map((task, index) => (
@@ -98,8 +103,9 @@ export function TasksPage(props: Props) {
   );
 }
 
-/** The title says that nothing waits only if every list was read to its end. */
-function chooseTitle({ rows, areRowsCut, hasUnreadEarlierAwards }: HomeView, language: Language): string {
+/** The title says that nothing waits only if no vote lacks ballots, and every list was read to its end. */
+function chooseTitle({ rows, silentVotes, areRowsCut, hasUnreadEarlierAwards }: HomeView, language: Language): string {
+  if (rows.length === 0 && silentVotes.length > 0) return taskMessages[language].onlySilentVotes;
   if (rows.length === 0 && areRowsCut) return taskMessages[language].onlyUnlisted;
   if (rows.length === 0 && hasUnreadEarlierAwards) return taskMessages[language].mayHaveTasks;
   return rowMessages[language].count(rows.length);

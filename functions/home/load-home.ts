@@ -2,15 +2,19 @@ import { loadTurns } from "#functions/nominations/turn/load-turns.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { nameOffice } from "#functions/platform/pure/own-office.ts";
 import type { PageContext, Viewer } from "#functions/platform/pure/page-context.ts";
-import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadSessionCluster } from "#functions/votes/session/find-session.ts";
 import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
+import { loadOpenSilentVotes } from "#functions/votes/turnout/load-silent-votes.ts";
+import { selectWatchedByDesk } from "#functions/votes/turnout/silence.rules.ts";
+import type { TaskRow } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
 import { listLateDossiersOnce } from "#functions/work/stalls/late-row.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { compareLatestFirst } from "#schemas/rules/decisions/decision-number.rules.ts";
+import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { HomeView } from "./home.page.tsx";
@@ -32,15 +36,19 @@ const maxRows = { seasons: 3, decisionsPerSeason: 3 };
 export async function loadHome(
   deps: WorkDeps,
   viewer: Viewer,
-  { language, ownAlliance }: PageContext,
+  pageContext: PageContext,
   query: URLSearchParams,
 ): Promise<HomeView> {
+  const { language, ownAlliance } = pageContext;
   const now = deps.clock.now();
-  const [{ rows, areRowsCut, hasUnreadEarlierAwards, sent, owned, organisations }, signed, opened] = await Promise.all([
+  const [tasks, signed, opened] = await Promise.all([
     loadTasks(deps, viewer),
     findViewerSeat(viewer, ["chairman"]) ? loadRecentDecisions(deps) : { items: [], isCut: false },
     findViewerSeat(viewer, ["cluster-voter"]) ? loadOpenedSessions(deps, viewer) : [],
   ]);
+  const { rows, areRowsCut, hasUnreadEarlierAwards, sent, owned, organisations } = tasks;
+  // The tasks have read the same row, so this costs no request.
+  const silentVotes = findDeskSeat(viewer) ? await loadOpenSilentVotes(deps) : [];
 
   const awards = selectNewAwards(owned.items, now);
   const others = sent.filter((one) => !awards.some(({ id }) => id === one.id) && !isProvinceAward(one, viewer));
@@ -51,6 +59,7 @@ export async function loadHome(
     viewer,
     caption: [...new Set(organisations.map((one) => nameOffice(one, { ownAlliance })))].join(", "),
     rows: listLateDossiersOnce(rows, now),
+    silentVotes: selectWatchedByDesk(silentVotes, pageContext).filter((vote) => !hasTurnoutTask(rows, vote)),
     areRowsCut,
     hasUnreadEarlierAwards,
     awards,
@@ -70,6 +79,11 @@ export async function loadHome(
     now,
     said: resendOutcomes.find((outcome) => outcome === query.get("said")),
   };
+}
+
+/** The desk has a vote's turnout as a task, which the page does not repeat as a notice. */
+function hasTurnoutTask(rows: readonly TaskRow[], { sessionId }: SilentVote): boolean {
+  return rows.some(({ kind, tasks }) => kind === "turnout" && tasks.some(({ subject }) => subject.id === sessionId));
 }
 
 /** Loads the running votes that the viewer opened, and that her present seats still let her see. */

@@ -46,6 +46,7 @@ const dependencies = [
   providers.registry,
   providers.sessions,
   providers.stalls,
+  providers.taskSources,
   providers.uploadInbox,
 ];
 

@@ -16,6 +16,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
 import { describeCouncilDays } from "#functions/votes/session/early/council-day.messages.ts";
 import { MissedVoteNotice } from "#functions/votes/session/early/early-vote.page.tsx";
+import { SilentVotesNotice } from "#functions/votes/turnout/silence.page.tsx";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
@@ -130,6 +131,7 @@ function InStage(view: NominationView) {
       )}
       {isOwnerIdle && <ComingStages {...view} />}
       <CouncilDay {...view} />
+      {trace && <SilentVotesNotice votes={trace.silentVotes} />}
       {isTraceFolded(view) ? (
         <Fold title={traceMessages[language].folds.holder}>
           <TraceSection {...view} />

@@ -14,6 +14,8 @@ export const SilentVote = z.object({
   title: z.string(),
   since: Instant,
   closed: z.boolean(),
+  /** As of the last check. Releases before 0.20.0 did not store it. */
+  closesAt: Instant.optional(),
   /** The closing time, if members do vote, but too few for a result. That is no fault of the system. */
   atRiskUntil: Instant.optional(),
   /** The seat that chairs the vote. */

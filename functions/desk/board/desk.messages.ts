@@ -16,6 +16,8 @@ export const deskMessages = defineMessages({
     holders: {
       allClear: "Không có nơi nào quá hạn hay vướng mắc",
       noneLate: "Không có nơi nào quá hạn",
+      all: "Những nơi đang giữ hồ sơ",
+      lacksBallots: (votes: number, count: number) => `Chưa đủ phiếu: ${votes} phiên, ${count} hồ sơ`,
       stalled: (places: number) => `${places} nơi có vướng mắc`,
       others: (places: number) => `${places} nơi khác`,
       lateTotal: (count: number) => `${count} hồ sơ quá hạn`,
@@ -139,6 +141,8 @@ export const deskMessages = defineMessages({
     holders: {
       allClear: "No holder is late or stalled",
       noneLate: "No holder is late",
+      all: "Who holds the nominations",
+      lacksBallots: (votes, count) => `Too few ballots: ${count} in ${withCount(votes, "vote")}`,
       stalled: (places) => `Problems with ${withCount(places, "holder")}`,
       others: (places) => withCount(places, "more holder"),
       lateTotal: (count) => `${count} overdue`,

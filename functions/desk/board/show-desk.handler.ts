@@ -6,6 +6,7 @@ import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { selectStillOpen, selectWatchedByDesk } from "#functions/votes/turnout/silence.rules.ts";
 import { listLateWork } from "#functions/who-may-act/asked/task.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { loadObjectionWork } from "#functions/work/records/load-blocked-work.ts";
@@ -30,7 +31,7 @@ import { getBoardScope } from "./desk.rules.ts";
 import { withoutShownInterruptions } from "./holders/holder-rows.rules.ts";
 import { type Board, type BoardFacts, loadAllHolders, loadOneHolder } from "./holders/load-board.ts";
 import { loadLeaderTerms } from "./holders/load-leader-terms.ts";
-import { namesWholeBoard } from "./named/named-dossiers.rules.ts";
+import { markLackingBallots, namesWholeBoard } from "./named/named-dossiers.rules.ts";
 
 const decisionsPerPage = 25;
 
@@ -81,8 +82,14 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
 
   const decisions = lists.decisions.items;
   const shownIds = listShownBounceIds(board);
+  const silentVotes = selectWatchedByDesk(warnings.silentVotes, pageContext);
+  const silentIds = selectStillOpen(silentVotes, now).map(({ sessionId }) => sessionId);
+  const lateWork = listLateWork(withoutShownInterruptions(otherWork, board.rows), now);
   return htmlReply(pageContext, DeskPage, {
     ...board,
+    dossiers: markLackingBallots(board.dossiers, silentIds),
+    silentIds,
+    hasOtherTrouble: silentIds.length + lateWork.length > 0,
     now,
     counts,
     terms: [...surroundings.seats, ...leaderTerms],
@@ -90,14 +97,14 @@ export async function showDesk(deps: DeskDeps, request: SignedInRequest): Promis
     seasons: surroundings.seasons,
     sessions: lists.sessions,
     nextStalls: lists.stalls.next,
-    lateWork: listLateWork(withoutShownInterruptions(otherWork, board.rows), now),
+    lateWork,
     decisions,
     nextDecisions: lists.decisions.next,
     objections: { ...lists.objections, items: objections.filter((one) => !isNamedOnBoard(one, board)) },
     unreached: new Map(
       decisions.map((decision) => [decision.id, listUnreachedSigners(decision, lists, shownIds, now)]),
     ),
-    warnings: { ...withoutRecipients(warnings, shownIds), failuresCursor: query.get("failures") },
+    warnings: { ...withoutRecipients(warnings, shownIds), silentVotes, failuresCursor: query.get("failures") },
     notice: parseNotice(query.get("said")),
     remindedBefore,
     bulkResult: {

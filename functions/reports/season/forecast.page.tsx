@@ -3,11 +3,13 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
+import { SilentVotesNotice } from "#functions/votes/turnout/silence.page.tsx";
 import type { WaitingCount } from "#schemas/nominations/stage.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { seasonPath } from "#schemas/routes/season-path.ts";
+import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { type DueDayForecast, topLateHolders } from "./forecast.rules.ts";
@@ -24,11 +26,13 @@ type Props = {
   readonly year?: number | undefined;
   /** Undefined if there is too little history for a forecast. */
   readonly late: readonly DueDayForecast[] | undefined;
+  /** The forecast leaves out the dossiers in a vote, so it names the votes that may fail. */
+  readonly silentVotes: readonly SilentVote[];
   readonly today: LocalDate;
   readonly nameOf: HolderNameResolver;
 };
 
-export function ForecastPage({ season, year, late, today, nameOf }: Props) {
+export function ForecastPage({ season, year, late, ...facts }: Props) {
   const { language } = usePageContext();
   const messages = seasonMessages[language].late;
   const yearTitle = year === undefined ? undefined : seasonMessages[language].title(year);
@@ -37,7 +41,8 @@ export function ForecastPage({ season, year, late, today, nameOf }: Props) {
   return (
     <Layout title={messages.title} width="board">
       <PageHead title={messages.title} caption={season?.name ?? yearTitle} />
-      {late === undefined ? <p>{messages.unknown}</p> : <Forecast days={late} today={today} nameOf={nameOf} />}
+      <SilentVotesNotice votes={facts.silentVotes} />
+      {late === undefined ? <p>{messages.unknown}</p> : <Forecast {...facts} days={late} />}
       <div class="acts">
         <a href={season ? seasonPath(season) : yearPath}>{messages.back}</a>
       </div>
@@ -45,7 +50,7 @@ export function ForecastPage({ season, year, late, today, nameOf }: Props) {
   );
 }
 
-type ForecastProps = Pick<Props, "nameOf" | "today"> & { readonly days: readonly DueDayForecast[] };
+type ForecastProps = Pick<Props, "nameOf" | "silentVotes" | "today"> & { readonly days: readonly DueDayForecast[] };
 
 function Forecast(props: ForecastProps) {
   const { days, today } = props;
@@ -67,11 +72,11 @@ function Forecast(props: ForecastProps) {
 }
 
 /** Names the coming deadline that most dossiers are expected to miss. */
-function WorstDay({ days, today }: ForecastProps) {
+function WorstDay({ days, today, silentVotes }: ForecastProps) {
   const messages = seasonMessages[usePageContext().language].late;
   const [worst] = days.filter(({ due }) => due >= today).toSorted((day, other) => other.expected - day.expected);
   const expectsLateness = worst !== undefined && Math.round(worst.expected) > 0;
-  if (!expectsLateness) return <p>{messages.noneLate}</p>;
+  if (!expectsLateness) return silentVotes.length > 0 ? null : <p>{messages.noneLate}</p>;
 
   const topHolders = topLateHolders(worst);
   const lateAtTopHolders = sum(topHolders.map(({ late }) => late));

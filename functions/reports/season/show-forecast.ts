@@ -1,7 +1,8 @@
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { canBeLate } from "#functions/seasons/progress/progress.rules.ts";
+import { canBeLate, isVoting } from "#functions/seasons/progress/progress.rules.ts";
+import { loadOpenSilentVotes } from "#functions/votes/turnout/load-silent-votes.ts";
 import type { HeldCount } from "#functions/work/stalls/held-counts.rules.ts";
 import type { WaitingCount } from "#schemas/nominations/stage.ts";
 import type { RoleName, Season } from "#schemas/registry/registry.ts";
@@ -24,12 +25,15 @@ const roleByStage: Readonly<Record<Exclude<WaitingCount["awaited"], "revision">,
 
 /** Shows which dossiers of one season, of a year or of all will probably be late. */
 export async function showForecast(
-  { clock, registry, reportSums }: Pick<Deps, "clock" | "registry" | "reportSums">,
+  deps: Pick<Deps, "clock" | "registry" | "reportSums" | "taskSources">,
   pageContext: PageContext,
   scope: { readonly season: Season | undefined; readonly year: number | undefined },
   counts: readonly HeldCount[],
 ): Promise<Reply> {
+  const { clock, registry, reportSums } = deps;
   const waiting = counts.filter(canBeLate);
+  const allSilent = counts.some(isVoting) ? await loadOpenSilentVotes(deps) : [];
+  const silentVotes = allSilent.filter(({ sessionId }) => counts.some(({ holder }) => holder === sessionId));
 
   const today = toLocalDate(clock.now());
   const year = Number(today.slice(0, 4));
@@ -49,5 +53,5 @@ export async function showForecast(
     return { name, people: people.map(({ person }) => person.name) };
   };
 
-  return htmlReply(pageContext, ForecastPage, { ...scope, late, today, nameOf });
+  return htmlReply(pageContext, ForecastPage, { ...scope, late, silentVotes, today, nameOf });
 }

@@ -46,6 +46,7 @@ const dependencies = [
   providers.decisions,
   providers.sessions,
   providers.submissions,
+  providers.taskSources,
 ];
 type SeasonDeps = DepsFrom<typeof dependencies>;
 

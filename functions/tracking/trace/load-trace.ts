@@ -4,6 +4,8 @@ import type { SiteContact, Viewer } from "#functions/platform/pure/page-context.
 import { findDeskSeat, findViewerSeat, canContactHolder } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadMissedVote } from "#functions/votes/session/early/left-out.ts";
+import { maySeeSession } from "#functions/votes/session/session-body.rules.ts";
+import { loadOpenSilentVotes } from "#functions/votes/turnout/load-silent-votes.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { listHolderIds } from "#functions/who-may-act/list-holder-ids.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
@@ -18,6 +20,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { listRemindersOfSigners, selectRemindersSince } from "#schemas/rules/deadline.rules.ts";
 import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
+import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import type { NominationStatus } from "../status.rules.ts";
@@ -25,7 +28,7 @@ import { dropReached, type HolderMails } from "./holder-mails.rules.ts";
 import { loadHolderMails } from "./load-holder-mails.ts";
 import type { HolderContact, Trace } from "./trace.rules.ts";
 
-type TraceDeps = WaitDeps & Pick<Deps, "stalls">;
+type TraceDeps = WaitDeps & Pick<Deps, "stalls" | "taskSources">;
 type Wait = DossierWait<Nomination>;
 
 /**
@@ -51,7 +54,10 @@ export async function loadTrace(
   ]);
   if (!loaded?.turn) return undefined;
 
-  const holderMails = isDesk ? await loadHolderMails(deps, loaded) : [];
+  const [holderMails, silentVotes] = await Promise.all([
+    isDesk ? loadHolderMails(deps, loaded) : [],
+    loadOwnSilentVote(deps, viewer, loaded),
+  ]);
   const wait = {
     ...loaded,
     unreached: dropReached(loaded, holderMails),
@@ -80,6 +86,7 @@ export async function loadTrace(
     mailAt: isHolder ? undefined : await findFirstMailTime(deps, wait, remindedAt),
     stall,
     missedVote,
+    silentVotes,
     isOwnCase: isOwnDeskCase(nomination, judge),
     actions: mayReview ? offerReview(nomination, help) : help,
   };
@@ -101,6 +108,13 @@ async function loadWait(
   ]);
 
   return wait && { ...wait, areMailsCut: mails?.isCut };
+}
+
+/** The turnout is only for those who may see the session. */
+async function loadOwnSilentVote(deps: TraceDeps, viewer: Viewer, { turn, vote }: Wait): Promise<SilentVote[]> {
+  const session = turn?.waitsFor === "ballots" ? turn.session : undefined;
+  if (!session || !maySeeSession(viewer, session, vote?.cluster ? [vote.cluster] : [])) return [];
+  return (await loadOpenSilentVotes(deps)).filter(({ sessionId }) => sessionId === session.id);
 }
 
 /** Loads the recorded stalls, and the facts that decide which remedies the desk is offered. */

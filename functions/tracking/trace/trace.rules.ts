@@ -6,6 +6,7 @@ import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Stall } from "#schemas/nominations/stage.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
+import type { SilentVote } from "#schemas/runtime/operation.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { HolderMails } from "./holder-mails.rules.ts";
 import { traceMessages } from "./trace.messages.ts";
@@ -36,6 +37,8 @@ export type Trace = Turn & {
   readonly mailAt: Instant | undefined;
   readonly stall: Stall | undefined;
   readonly missedVote: Pick<SessionSummary, "closesAt"> | undefined;
+  /** The vote that lists it, if that lacks ballots and the viewer may see it. */
+  readonly silentVotes: readonly SilentVote[];
   /** Empty unless the viewer is on the desk, or holds the review. */
   readonly actions: readonly HelpAction[];
   readonly isOwnCase: boolean;

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages about a vote that too few members answer. */
 export const silenceMessages = defineMessages({
@@ -27,6 +28,18 @@ export const silenceMessages = defineMessages({
     },
     organisers: { council: "Ban Tổ chức cán bộ", cluster: "người tổ chức phiên" },
     openSession: "Mở trang phiên",
+    members: (count: number) => `${count} thành viên, gồm cả người đã bỏ phiếu`,
+    deputy: (name: string) => `Ủy quyền cho ${name}`,
+    list: {
+      title: (count: number) => `${count} phiên chưa đủ phiếu`,
+      states: {
+        open: "hầu như chưa ai bỏ phiếu",
+        "at-risk": "số phiếu đã bỏ chưa đủ",
+        closed: "đã đóng mà không có phiếu nào",
+      },
+      closes: (at: string) => `đóng ${at}`,
+      next: "Xin mở phiên để xem cần gọi điện cho ai.",
+    },
   },
   en: {
     open: {
@@ -53,5 +66,13 @@ export const silenceMessages = defineMessages({
     },
     organisers: { council: "the appraisal desk", cluster: "the session’s organiser" },
     openSession: "Open the session",
+    members: (count) => `${withCount(count, "member")}, including those who have voted`,
+    deputy: (name) => `Deputy: ${name}`,
+    list: {
+      title: (count) => `${withCount(count, "vote")} with too few ballots`,
+      states: { open: "almost nobody has voted", "at-risk": "too few have voted", closed: "closed without a ballot" },
+      closes: (at) => `closes ${at}`,
+      next: "Open a vote to see whom to phone.",
+    },
   },
 });

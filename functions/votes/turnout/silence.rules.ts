@@ -1,3 +1,4 @@
+import type { SiteContact } from "#functions/platform/pure/page-context.ts";
 import type { BallotBox } from "#schemas/ballots/ballot-box.ts";
 import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Instant, Language } from "#schemas/primitives.ts";
@@ -36,6 +37,14 @@ export function silenceOf({ closed, atRiskUntil }: SilentVote): Silence {
   return atRiskUntil === undefined ? "open" : "at-risk";
 }
 
+/** Selects the votes that can still get their ballots. */
+export const selectStillOpen = (votes: readonly SilentVote[], now: Instant): SilentVote[] =>
+  votes.filter(({ closed, closesAt }) => !closed && (closesAt === undefined || now < closesAt));
+
+/** The desk and the administrators watch the blocs' votes only on a province's own server. */
+export const selectWatchedByDesk = (votes: readonly SilentVote[], { ownAlliance }: SiteContact): SilentVote[] =>
+  votes.filter(({ allianceId }) => allianceId === undefined || ownAlliance !== undefined);
+
 /** From half time, or earlier if the second half holds too few working hours to act in. */
 function isLateInPeriod(from: Instant, seconds: number, closesAt: Instant, now: Instant): boolean {
   if (now >= addSeconds(from, seconds / 2)) return true;
@@ -71,6 +80,16 @@ function countBallotsNeeded(session: Session): number {
   });
   return Math.max(0, ...perNominee);
 }
+
+/** The number is set only for a reader who may see it. */
+type Contact = { readonly name: string; readonly phone: string | undefined };
+
+/** Whom to phone about one seat of a vote. */
+export type SeatContact = {
+  readonly holder: Contact;
+  readonly organisationName: string | undefined;
+  readonly deputy: Contact | undefined;
+};
 
 export type SilenceReader = Pick<Session, "body"> & { readonly mayManage: boolean };
 

@@ -4,7 +4,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { slicePage } from "#functions/platform/pure/slice-page.ts";
-import { SilentVoteNotices } from "#functions/votes/turnout/silence.page.tsx";
+import { SilentVotesNotice } from "#functions/votes/turnout/silence.page.tsx";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { SilentVote } from "#schemas/runtime/operation.ts";
@@ -28,13 +28,9 @@ const failuresPerPage = 20;
 
 /** Renders the warnings about a restored copy, silent votes and emails that failed or wait. */
 export function OperationNotices(props: OperationWarnings) {
-  const { language, ownAlliance } = usePageContext();
+  const { language } = usePageContext();
   const { isHeld, silentVotes, delayed } = props;
   const messages = operationMessages[language];
-  // Only its own organisers manage a bloc's session.
-  const votes = silentVotes
-    .filter(({ allianceId }) => allianceId === undefined || ownAlliance !== undefined)
-    .map((vote) => ({ ...vote, mayManage: vote.allianceId === undefined }));
 
   return (
     <>
@@ -43,7 +39,7 @@ export function OperationNotices(props: OperationWarnings) {
           <p>{messages.heldNext}</p>
         </Notice>
       )}
-      <SilentVoteNotices votes={votes} />
+      <SilentVotesNotice votes={silentVotes} />
       <FailedMailNotices {...props} />
       {(delayed.items.length > 0 || delayed.next !== undefined) && (
         <Notice kind="warning" title={messages.delayed}>

@@ -27,6 +27,10 @@ export type HolderListProps = {
   readonly hasAllStalls: boolean;
   readonly filter: DeskFilter;
   readonly sessions: readonly SessionSummary[];
+  /** The open votes that lack ballots. */
+  readonly silentIds: readonly string[];
+  /** Such a vote, or late work outside the stages, rules out an all-clear. */
+  readonly hasOtherTrouble: boolean;
   readonly now: Instant;
 };
 
@@ -42,7 +46,8 @@ export function HolderRows(props: HolderListProps & { readonly hasOtherStalls: b
   const formatTitle = (title: string, rows: readonly HolderRow[]) =>
     [title, ...describeTotals(rows, props, language)].join(", ");
   const hasOtherStalls = props.hasOtherStalls || countStalledByPause(props.dossiers) > 0;
-  const nothingStalled = hasOtherStalls ? messages.noneLate : messages.allClear;
+  const reassurance = hasOtherStalls ? messages.noneLate : messages.allClear;
+  const nothingStalled = props.hasOtherTrouble ? messages.all : reassurance;
   const isShortAndClear = stalled.length === 0 && props.rows.length <= maxUnfoldedRows;
 
   return (
@@ -77,7 +82,9 @@ function describeTotals(rows: readonly HolderRow[], board: HolderListProps, lang
 /** A holder is on hold only if all its dossiers are. A dossier on hold never counts as on time. */
 function OtherHolders({ isOpen, ...props }: HolderListProps & { readonly isOpen: boolean }) {
   const messages = deskMessages[usePageContext().language].holders;
-  const others = props.rows.filter((row) => !needsAttention(row));
+  const unstalled = props.rows.filter((row) => !needsAttention(row));
+  const silent = unstalled.filter(({ key }) => props.silentIds.includes(key));
+  const others = unstalled.filter((row) => !silent.includes(row));
   const onHold = others.filter(({ shown }) => shown.every(isCountStopped));
   const onTime = others.filter((row) => !onHold.includes(row));
   const countHeld = (rows: readonly HolderRow[]) =>
@@ -86,6 +93,14 @@ function OtherHolders({ isOpen, ...props }: HolderListProps & { readonly isOpen:
 
   return (
     <>
+      {silent.length > 0 && (
+        <Fold
+          title={messages.lacksBallots(silent.length, sumCounts(silent.flatMap(({ shown }) => shown)))}
+          open={isOpen}
+        >
+          <HolderList {...props} rows={silent} />
+        </Fold>
+      )}
       {onHold.length > 0 && (
         <Fold title={messages.onHold(onHold.length, countHeld(onHold))} open={isOpen}>
           <HolderList {...props} rows={onHold} />

@@ -24,10 +24,11 @@ import { namedMessages } from "./named.messages.ts";
 
 type DossierProps = Pick<HolderListProps, "filter" | "now"> & { readonly dossier: NamedDossier };
 
-/** Renders a small board: every nomination by name, under "Stalled", "On hold" or "On time". */
+/** Renders a small board: every nomination by name, under a heading such as "Stalled" or "On time". */
 export function NamedDossiers(props: HolderListProps) {
   const { language } = usePageContext();
-  const isAllClear = props.dossiers.every(({ progress, cause }) => progress !== "stalled" && !cause);
+  const isAllClear =
+    !props.hasOtherTrouble && props.dossiers.every(({ progress, cause }) => progress !== "stalled" && !cause);
   return (
     <>
       {isAllClear && (

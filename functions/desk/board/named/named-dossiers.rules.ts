@@ -35,7 +35,7 @@ import type { HolderRow } from "../holders/holder-rows.rules.ts";
 /** A board of more nominations is shown by holder. */
 export const maxNamedDossiers = 25;
 
-export const progresses = ["stalled", "onHold", "onTime"] as const;
+export const progresses = ["stalled", "lacksBallots", "onHold", "onTime"] as const;
 export type Progress = (typeof progresses)[number];
 
 /** A nomination that the board can name, with its holder's row and the cause that heads it. */
@@ -205,6 +205,15 @@ export function namesWholeBoard(dossiers: readonly NamedDossier[], rows: readonl
   const lacksCause = ({ count, progress }: NamedDossier) =>
     progress === "onTime" && count !== undefined && (count.isLate || isUndecided(count));
   return isComplete && !dossiers.some(hasMovedOn) && !dossiers.some(lacksCause);
+}
+
+/** A dossier is not on time while the vote that lists it lacks ballots. */
+export function markLackingBallots(dossiers: readonly NamedDossier[], silentIds: readonly string[]): NamedDossier[] {
+  return dossiers.map((dossier) => {
+    const { progress, turn } = dossier;
+    const isInSilentVote = turn?.session !== undefined && silentIds.includes(turn.session.id);
+    return progress === "onTime" && isInSilentVote ? { ...dossier, progress: "lacksBallots" } : dossier;
+  });
 }
 
 /** Counts the dossiers whose pause stalls them, such as an objection, and that no row's figures include. */

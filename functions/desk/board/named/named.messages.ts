@@ -3,7 +3,7 @@ import { withCount } from "#schemas/values/plural.ts";
 
 export const namedMessages = defineMessages({
   vi: {
-    progress: { stalled: "Đang vướng", onHold: "Tạm dừng", onTime: "Đúng hạn" },
+    progress: { stalled: "Đang vướng", lacksBallots: "Chưa đủ phiếu", onHold: "Tạm dừng", onTime: "Đúng hạn" },
     showOnTime: "Xem các hồ sơ này",
     waiting: "Đã chờ",
     waited: (days: number) => (days > 0 ? `Đã chờ ${days} ngày làm việc` : "Vừa chuyển đến"),
@@ -13,7 +13,7 @@ export const namedMessages = defineMessages({
     office: "Liên minh HTX tỉnh",
   },
   en: {
-    progress: { stalled: "Stalled", onHold: "On hold", onTime: "On time" },
+    progress: { stalled: "Stalled", lacksBallots: "Too few ballots", onHold: "On hold", onTime: "On time" },
     showOnTime: "Show these dossiers",
     waiting: "Waiting",
     waited: (days) => (days > 0 ? `For ${withCount(days, "working day")}` : "Just arrived"),

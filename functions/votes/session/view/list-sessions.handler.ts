@@ -12,7 +12,7 @@ import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { selectCurrentLinks } from "../current-links.rules.ts";
-import { belongsToCluster, mayManageSession, listOpenableBodies } from "../session-body.rules.ts";
+import { belongsToCluster, listOpenableBodies } from "../session-body.rules.ts";
 import { peekAtQueue } from "../session-nominations.ts";
 import { sessionMessages } from "../sessions.messages.ts";
 import { SessionsPage, type SeasonSessions } from "./sessions.page.tsx";
@@ -63,12 +63,7 @@ export async function listSessions(
     now,
     year,
     ownVotes: selectOwnVotes(sessions, selectCurrentLinks(links, viewer.seats), now),
-    silentVotes: items.flatMap((item) =>
-      silentVotes.flatMap((vote) => {
-        const session = item.sessions.find(({ id }) => id === vote.sessionId);
-        return session ? [{ ...vote, mayManage: mayManageSession(viewer, session, item.clusters) }] : [];
-      }),
-    ),
+    silentVotes: silentVotes.filter(({ sessionId }) => sessions.some(({ id }) => id === sessionId)),
     ledClusters: clusters.filter(({ leader }) => findViewerSeat(viewer, ["cluster-voter"], leader)),
     earlierUrl: next && `${routes.sessions()}?after=${next}${year === undefined ? "" : `&year=${year}`}`,
   });

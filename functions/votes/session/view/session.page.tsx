@@ -19,7 +19,7 @@ import { findFinalTie } from "../../results/results.rules.ts";
 import { roundQuorum } from "../../results/thresholds.rules.ts";
 import { ChangedVoters } from "../../seats/changed-voters/changed-voters.page.tsx";
 import { SilentVoteNotice } from "../../turnout/silence.page.tsx";
-import type { Silence } from "../../turnout/silence.rules.ts";
+import type { SeatContact, Silence } from "../../turnout/silence.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 import { meetingMessages } from "../meeting.messages.ts";
@@ -41,6 +41,8 @@ type Props = {
   readonly seasonName: string;
   readonly openedBy: string;
   readonly silence?: Silence | undefined;
+  /** Whom to phone about a silence. */
+  readonly seats?: readonly SeatContact[];
   /** The ballot box of the current or last round. Undefined until the members are invited. */
   readonly box: BallotBox | undefined;
   /** The names of the people who acted on the session. */
@@ -87,6 +89,7 @@ export function SessionPage(props: Props) {
           silence={props.silence}
           title={session.title}
           reader={{ body: session.body, mayManage: props.mayManage === true }}
+          seats={props.seats ?? []}
         />
       )}
       <ChangedVoters voterChanges={session.voterChanges} />

@@ -15,12 +15,13 @@ import {
   sessionDisplayState,
   type SessionDisplayState,
 } from "#schemas/rules/votes/rounds.rules.ts";
+import type { SilentVote } from "#schemas/runtime/operation.ts";
 import { formatDateTime, formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { blocMeetingMessages } from "../../bloc-meeting/bloc-meeting.messages.ts";
 import { waitingDossierMessages } from "../../bloc-meeting/dossiers/waiting-dossiers.messages.ts";
-import { type ListedSilentVote, SilentVoteNotices } from "../../turnout/silence.page.tsx";
+import { SilentVotesNotice } from "../../turnout/silence.page.tsx";
 import { waitingDossiersPath } from "../bloc-paths.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import type { QueuePeek } from "../session-body.rules.ts";
@@ -45,7 +46,7 @@ type Props = {
   readonly boxes: readonly BallotBox[];
   /** The open sessions in which the viewer has a ballot. */
   readonly ownVotes?: readonly SessionSummary[];
-  readonly silentVotes?: readonly ListedSilentVote[];
+  readonly silentVotes?: readonly SilentVote[];
   /** This year's clusters that the viewer leads, and whose scoring scale the viewer sets. */
   readonly ledClusters: readonly Cluster[];
   /** URL of the next page, with earlier sessions, if there is one. */
@@ -76,7 +77,7 @@ export function SessionsPage(props: Props) {
         lead={messages.lead}
         actions={listOpeningActions(props)}
       />
-      <SilentVoteNotices votes={silentVotes} />
+      <SilentVotesNotice votes={silentVotes} />
       <OwnBallots {...props} />
       {props.seasons.flatMap(({ season, readable = [] }) =>
         readable.map((cluster) => (

@@ -8,6 +8,7 @@ import { sessionDisplayState, roundVoters } from "#schemas/rules/votes/rounds.ru
 import type { Session } from "#schemas/votes/session.ts";
 import { toOpinionSummary, type OpinionSummary } from "../../opinion/opinion-summary.rules.ts";
 import { loadMandates } from "../../seats/seats.ts";
+import { loadSeatContacts } from "../../turnout/load-seat-contacts.ts";
 import { loadPendingBallots } from "../../turnout/pending-ballots.ts";
 import { findSilence } from "../../turnout/silence.rules.ts";
 import { listUnreachedOfSession } from "../../turnout/unreached.rules.ts";
@@ -42,7 +43,12 @@ export async function showSession(
     mayRun ? deps.mailRecords.listBySubject(session.id) : [],
     mayOpenNextSession(viewer, session, clusters) ? loadNextVote(deps, session) : undefined,
   ]);
-  const names = await loadSessionActorNames(deps, session, opinions);
+  const silence = findSilence(session, box, deps.clock.now());
+  const [names, seats] = await Promise.all([
+    loadSessionActorNames(deps, session, opinions),
+    silence ? loadSeatContacts(deps, viewer, session, mandates) : [],
+  ]);
+
   return htmlReply(pageContext, SessionPage, {
     session,
     seasonName: season.name,
@@ -53,7 +59,8 @@ export async function showSession(
     nextVote,
     mayManage: mayRun,
     unreached: mayRun ? listUnreachedOfSession(session, mails, deps.clock.now()) : [],
-    silence: findSilence(session, box, deps.clock.now()),
+    silence,
+    seats,
     isLinkSent: query.get("said") === "link",
     confirmedAction: parseConfirmedAction(query),
     displayState: sessionDisplayState(session, deps.clock.now()),

@@ -60,7 +60,9 @@ it("links the desk from a reviewer forecast to be late to that reviewer's dossie
   const renderAs = async (role: RoleName) => {
     const { pageContext } = aSignedInRequest(aViewer(role));
     const nameOf = () => ({ name: "Liên minh HTX tỉnh Kon Tum", people: ["Y Lan"] });
-    return String((await htmlReply(pageContext, ForecastPage, { late: [day], today: "2022-10-10", nameOf })).body);
+    return String(
+      (await htmlReply(pageContext, ForecastPage, { late: [day], silentVotes: [], today: "2022-10-10", nameOf })).body,
+    );
   };
   expect(await renderAs("desk")).toContain('href="/desk?name=Y+Lan"');
   expect(await renderAs("chairman")).toContain("Y Lan");
@@ -70,7 +72,9 @@ it("links the desk from a reviewer forecast to be late to that reviewer's dossie
 it("calls a dossier overdue, and not probably late, once its day has passed", async () => {
   const { pageContext } = aSignedInRequest(aViewer("desk"));
   const late = [{ due: "2022-10-01", count: 1, expected: 1, low: 1, high: 1, places: [] }];
-  const page = String((await htmlReply(pageContext, ForecastPage, { late, today: "2022-10-10" })).body);
+  const page = String(
+    (await htmlReply(pageContext, ForecastPage, { late, silentVotes: [], today: "2022-10-10" })).body,
+  );
   expect(page).toContain("1 hồ sơ đã quá hạn.");
   expect(page).not.toContain("có thể sẽ trễ");
   // A phone prints the column's title before each cell that is not empty.
