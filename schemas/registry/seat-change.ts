@@ -32,6 +32,8 @@ export const Proposal = z.object({
   standsIn: z.object({ from: LocalDate, until: LocalDate }).optional(),
   /** The holder leaves the seat after this date, without a successor. */
   ends: LocalDate.optional(),
+  /** The first day of the stand-in's term that ends, which may not have begun. Without it, the term in force ends. */
+  endsTermFrom: LocalDate.optional(),
   /** Instead of a handover: merges the alliances named in `before` into `heir`. */
   merges: z
     .object({

@@ -19,6 +19,7 @@ import { assignRoles } from "../seats/assign-roles.ts";
 import { endSeat } from "../seats/end-role/end-seat.ts";
 import { followUpOnHandOver, handOverSeat } from "../seats/hand-over/hand-over-seat.ts";
 import { notifyNewHolder } from "../seats/notify-new-holder.ts";
+import { loadStandIns } from "../seats/stand-in/load-stand-ins.ts";
 import { regulationAgreedMail } from "../vote-regulations/regulation.mails.ts";
 import { regulationLogFacts } from "../vote-regulations/regulation.rules.ts";
 import { loadProposalState } from "./proposal-state.ts";
@@ -106,11 +107,13 @@ async function applyRegulation(
 
 async function applySeatEnd(
   deps: ProposalAnswerDeps,
-  holding: SeatHolder | undefined,
+  present: SeatHolder | undefined,
   until: LocalDate,
   audit: ApprovalAudit,
 ): Promise<void> {
-  const { id, reason } = audit.proposal;
+  const { id, reason, seat, from, endsTermFrom } = audit.proposal;
+  const isNamedTerm = ({ role }: SeatHolder) => role.personId === from && role.from === endsTermFrom;
+  const holding = endsTermFrom === undefined ? present : (await loadStandIns(deps, seat)).find(isNamedTerm);
   if (!holding) throw new IllegalMove(`Proposal ${id} ends a seat that the person does not hold`);
   await endSeat(deps, { holding, until, reason, ...audit });
 }

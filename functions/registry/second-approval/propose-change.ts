@@ -43,6 +43,7 @@ type ProposalInput = {
   readonly regulates?: Proposal["regulates"];
   readonly refuses?: Proposal["refuses"];
   readonly ends?: Proposal["ends"];
+  readonly endsTermFrom?: Proposal["endsTermFrom"];
   readonly standsIn?: Proposal["standsIn"];
   readonly duringVote?: Proposal["duringVote"];
   /** Needs no approval, and so takes effect with the proposal itself. */
@@ -138,6 +139,7 @@ function buildProposal({ clock, hasher }: Pick<Deps, "clock" | "hasher">, input:
     ...(merges && { merges }),
     ...(regulates && { regulates }),
     ...(ends !== undefined && { ends }),
+    ...(input.endsTermFrom !== undefined && { endsTermFrom: input.endsTermFrom }),
     ...(standsIn && { standsIn }),
     ...(input.refuses && { refuses: input.refuses }),
     ...(input.duringVote && { duringVote: input.duringVote }),

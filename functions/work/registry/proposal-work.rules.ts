@@ -58,6 +58,7 @@ function isTermConcerned(proposal: Proposal, term: PersonRole, today: LocalDate)
   if (seatKey(term) !== seatKey(proposal.seat)) return false;
   // For a correction, a seat that has not begun yet counts too.
   if (proposal.corrects) return true;
+  if (proposal.endsTermFrom !== undefined) return term.from === proposal.endsTermFrom;
   // Releases before 0.19.0 stored proposals to hand over a stand-in's term.
   return isInForce(term, today) && (changeKind(proposal) !== "holder" || canBeHandedOver(term));
 }

@@ -2,10 +2,11 @@ import { buildRoleMail, messages as roleMessages } from "#functions/auth/role-em
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import type { Person, Seat } from "#schemas/registry/registry.ts";
-import { formatDateTime, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
+import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import { dayBefore, formatDateTime, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import type { ProposalMailContext } from "../seat-changes.mails.ts";
+import { describeAbsence } from "../stand-in/stand-in.rules.ts";
 
 /** Emails are sent in Vietnamese, because most recipients have not chosen a language. */
 const messages = {
@@ -30,6 +31,7 @@ const messages = {
     subject: (role: string) => `Ông/bà thôi giữ vai trò ${role}`,
     intro:
       "Sau ngày ghi dưới đây, ông/bà không giữ vai trò này nữa; các đường dẫn đã gửi cho ông/bà về việc đó không còn dùng được. Những gì ông/bà đã làm vẫn giữ nguyên.",
+    unbegun: (dates: string) => `Việc ông/bà làm thay (${dates}) đã được hủy trước khi bắt đầu.`,
     ifUnexpected: "Nếu ông/bà không biết việc này hoặc không đồng ý, xin gọi ngay số điện thoại ở cuối thư.",
   },
 };
@@ -59,19 +61,21 @@ export function seatEndingRefusedMail(facts: ProposalMailContext, to: Person, by
   ]);
 }
 
-/** Builds the email that tells a holder their last day in a role. */
-export function seatEndedMail(seat: Seat, organisation: string, to: Person, until: LocalDate): Mail {
-  const { subject, intro, ifUnexpected } = messages.ended;
-  const role = registryMessages.vi.roleNames[seat.role];
-  const id = `seat-ended-${until}-${seat.role}-${seat.organisationId}`;
+/** Builds the email that tells a holder their last day in a role, or that a stand-in's term will not begin. */
+export function seatEndedMail(term: PersonRole, organisation: string, to: Person, until: LocalDate): Mail {
+  const { subject, intro, unbegun, ifUnexpected } = messages.ended;
+  const role = registryMessages.vi.roleNames[term.role];
+  // She may keep another term in the same seat.
+  const isUnbegun = term.isStandIn === true && until < dayBefore(term.from);
+  const id = `seat-ended-${until}-${isUnbegun ? `${term.from}-` : ""}${term.role}-${term.organisationId}`;
   return buildRoleMail("seat-changed", id, to, subject(role), [
-    paragraph(intro),
+    paragraph(isUnbegun ? unbegun(describeAbsence(term, "vi")) : intro),
     {
       kind: "facts",
       rows: [
         { label: messages.role, value: role },
         { label: messages.organisation, value: organisation },
-        { label: messages.until, value: formatLongDate(until, "vi") },
+        ...(isUnbegun ? [] : [{ label: messages.until, value: formatLongDate(until, "vi") }]),
       ],
     },
     paragraph(ifUnexpected),

@@ -1,46 +1,32 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { NotFound } from "#functions/platform/pure/errors.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { findRemedyReturn } from "#functions/platform/remedies/remedy-return.rules.ts";
-import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import { stallDependencies } from "#functions/work/stalls/record-stalls.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
-import type { Person, PersonRole } from "#schemas/registry/registry.ts";
+import type { Person } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { isSameAddress } from "#schemas/rules/registry/address.rules.ts";
-import { mayBeSamePerson } from "#schemas/rules/registry/same-person.rules.ts";
 import { isDecidingRole } from "#schemas/rules/registry/seat-log.rules.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { appointPath, seatKey } from "#schemas/work/obligation.ts";
-import { assertUnchanged } from "../../assert-unchanged.ts";
-import { findOrBuildPerson } from "../../people/find-or-build-person.ts";
 import { loadRegisteredName } from "../../people/load-registered-name.ts";
 import { registryMessages } from "../../registry.messages.ts";
-import { filterOpenProposals } from "../../second-approval/proposal-state.ts";
-import { proposeChange } from "../../second-approval/propose-change.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
-import { assignRoles } from "../assign-roles.ts";
-import { fillBlankPhone, withPhone } from "../holder-phone.ts";
-import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
-import { notifyNewHolder } from "../notify-new-holder.ts";
+import { appointStandIn } from "./appoint-stand-in.ts";
+import { endStandIn } from "./end-stand-in.ts";
+import { loadStandIns, loadWaitingProposals } from "./load-stand-ins.ts";
 import { standInMessages } from "./stand-in.messages.ts";
-import { StandInPage } from "./stand-in.page.tsx";
-import {
-  type Absence,
-  type CoveredSeat,
-  describeStandIn,
-  listCoveredSeats,
-  remainingAbsence,
-  standInForm,
-} from "./stand-in.rules.ts";
+import { type ListedStandIn, StandInPage } from "./stand-in.page.tsx";
+import { type CoveredSeat, listCoveredSeats, standInForm } from "./stand-in.rules.ts";
 
 const dependencies = [
+  ...stallDependencies,
   providers.clock,
   providers.decisions,
   providers.hasher,
@@ -59,18 +45,22 @@ const dependencies = [
 type StandInDeps = DepsFrom<typeof dependencies>;
 
 /**
- * Names a stand-in, who holds a seat beside its holder for the dates of an absence. A deciding seat needs a second
- * approval. Submitting the form twice names one stand-in.
+ * Names a stand-in, who holds a seat beside its holder for the dates of an absence, or ends her term. A deciding seat
+ * needs a second approval. Submitting the form twice names one stand-in.
  */
 export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): Promise<Reply> {
   const { pageContext, viewer, query } = request;
+  const isEnding = request.method === "POST" && request.form.has("end");
+  const ending = isEnding ? await endStandIn(deps, request) : undefined;
+  if (typeof ending === "object") return ending;
+
   const { language } = pageContext;
   const today = toLocalDate(deps.clock.now());
   const seats = listCoveredSeats(viewer.seats);
   const needsApproval = seats.some(({ role }) => isDecidingRole(role));
   const [described, proposals] = await Promise.all([
     mapInBatches(seats, (seat) => describeSeat(deps, seat, language, today)),
-    needsApproval ? loadWaitingProposals(deps, viewer.person) : [],
+    loadWaitingProposals(deps, seats),
   ]);
 
   // An email may ask for a stand-in for a seat that nobody holds.
@@ -82,15 +72,20 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
     hasSeats: seats.length > 0,
     needsApproval,
     votes: viewer.seats.some(({ role }) => role === "cluster-voter" || role.startsWith("council-")),
-    current: described.flatMap(({ standIns }) => standIns),
-    proposals,
-    isJustNamed: query.get("said") === "named",
+    current: described.flatMap(({ standIns }) => standIns).map((standIn) => withProposedEnd(standIn, proposals)),
+    proposals: proposals.filter((proposal) => isOwnNaming(proposal, viewer.person)),
+    said: (["ended", "named"] as const).find((said) => said === query.get("said")),
   };
+  const form = standInForm(language, described, today);
+  if (ending === "nobody")
+    return htmlReply(pageContext, StandInPage, { ...props, form: form.blank(), lacksApprover: true }, 409);
+
+  const [onlySeat] = seats.length === 1 ? seats : [];
   return serveForm(request, {
-    form: standInForm(language, described, today),
-    defaults: { seat: query.get("seat") ?? undefined },
+    form,
+    defaults: { seat: query.get("seat") ?? (onlySeat && seatKey(onlySeat)) },
     loadKnown: () => loadRegisteredName(deps, request.form),
-    render: (form) => StandInPage({ ...props, form }),
+    render: (state) => StandInPage({ ...props, form: state }),
     save: async ({ seat, ...values }) => {
       const outcome = await retryOnConflict(() => appointStandIn(deps, viewer.person, seat, values));
       if (outcome === "done") return findRemedyReturn(pageContext, "standIn") ?? `${routes.standIn()}?said=named`;
@@ -104,127 +99,30 @@ export async function nameStandIn(deps: StandInDeps, request: SignedInRequest): 
 }
 
 /** Loads a seat's label and its current and future stand-ins. */
-async function describeSeat({ registry }: StandInDeps, seat: CoveredSeat, language: Language, today: LocalDate) {
-  const [organisation, allTerms] = await Promise.all([
-    registry.findOrganisation(seat.organisationId),
-    registry.listSeatsByOrganisation(seat.organisationId),
+async function describeSeat(deps: StandInDeps, seat: CoveredSeat, language: Language, today: LocalDate) {
+  const [organisation, allTerms, holders] = await Promise.all([
+    deps.registry.findOrganisation(seat.organisationId),
+    deps.registry.listSeatsByOrganisation(seat.organisationId),
+    loadStandIns(deps, seat),
   ]);
-  const terms = allTerms.filter(
-    ({ role, isStandIn, until = today }) => role === seat.role && isStandIn && until >= today,
-  );
-  const people = await registry.findPeople([...new Set(terms.map(({ personId }) => personId))]);
+
   const label = `${registryMessages[language].roleNames[seat.role]}, ${organisation?.name ?? ""}`;
-  const standIns = terms.map(({ personId, from, until = from }) => {
-    const name = people.find(({ id }) => id === personId)?.name ?? personId;
-    return describeStandIn(name, label, { from, until }, language);
-  });
+  const standIns = holders.map((holder) => ({ ...holder, seatLabel: label }));
   const isVacant = !allTerms.some((term) => term.role === seat.role && isInForce(term, today));
   return { ...seat, label, standIns, isVacant };
 }
 
-/** Loads a person's proposals of stand-ins that can still be approved, each with the days that remain. */
-async function loadWaitingProposals(deps: StandInDeps, proposer: Person): Promise<Proposal[]> {
-  const pending = await deps.seatChanges.listPending();
-  const own = pending.filter(({ by, standsIn }) => standsIn && by.personId === proposer.id);
-  const today = toLocalDate(deps.clock.now());
-  return (await filterOpenProposals(deps, own)).map((proposal) => ({
-    ...proposal,
-    standsIn: proposal.standsIn && remainingAbsence(proposal.standsIn, today),
-  }));
-}
+const isOwnNaming = ({ by, standsIn }: Proposal, proposer: Person): boolean =>
+  standsIn !== undefined && by.personId === proposer.id;
 
-type StandInInput = Omit<Person, "id"> & Absence;
-type StandInRefusal = "held" | "nobody" | "self" | "term" | RoleIneligibility["reason"];
-type StandInTerm = { readonly next: Person; readonly reason: string; readonly standsIn: Absence };
-
-async function appointStandIn(
-  deps: StandInDeps,
-  by: Person,
-  seat: CoveredSeat,
-  { name, email, phone, from, until }: StandInInput,
-): Promise<"done" | Proposal | StandInRefusal> {
-  const { role, organisationId } = seat;
-  const outlastsOwnTerm = seat.until !== undefined && until > seat.until;
-  if (outlastsOwnTerm) return "term";
-
-  const next = withPhone(await findOrBuildPerson(deps, { name, email }), phone);
-  if (mayBeSamePerson(by, next)) return "self";
-
-  const [organisation, held] = await Promise.all([
-    deps.registry.findOrganisation(organisationId),
-    loadHeldTerms(deps, next),
-  ]);
-  if (!organisation) throw new NotFound(`Organisation ${organisationId} was not found`);
-  const ineligibility = findRoleIneligibility(next, name, held, { organisation, roles: [role] });
-  if (ineligibility) return ineligibility.reason;
-
-  const standsIn = { from, until };
-  const overlap = held.find((term) => seatKey(term) === seatKey(seat) && overlaps(term, standsIn));
-  const isResubmitted = overlap?.from === from && overlap.until === until;
-  if (isResubmitted) return "done";
-  if (overlap) return "held";
-
-  await fillBlankPhone(deps, next, phone);
-
-  const term = { next, reason: standInMessages.vi.reason, standsIn };
-  if (isDecidingRole(role)) return proposeStandIn(deps, by, seat, term);
-  await assignStandIn(deps, by, seat, term, held);
-  return "done";
-}
-
-/** The same person for the same days leads to the proposal that already waits. A corrected name does not. */
-async function proposeStandIn(
-  deps: StandInDeps,
-  by: Person,
-  { role, organisationId, actingSeat }: CoveredSeat,
-  term: StandInTerm,
-): Promise<"nobody" | Proposal> {
-  const { from, until } = term.standsIn;
-  const waiting = (await loadWaitingProposals(deps, by)).find(
-    ({ seat, to, standsIn }) =>
-      seatKey(seat) === seatKey({ role, organisationId }) &&
-      isSameAddress(to.email, term.next.email) &&
-      to.name === term.next.name &&
-      standsIn?.from === from &&
-      standsIn.until === until,
+function withProposedEnd(standIn: Omit<ListedStandIn, "isEndProposed">, proposals: readonly Proposal[]): ListedStandIn {
+  const { role } = standIn;
+  const isEndProposed = proposals.some(
+    ({ seat, from, endsTermFrom }) =>
+      seatKey(seat) === seatKey(role) && from === role.personId && endsTermFrom === role.from,
   );
-  if (waiting) return waiting;
-
-  const proposed = await proposeChange(deps, {
-    ...term,
-    phone: term.next.phone,
-    by: { person: by, seat: actingSeat },
-    seat: { role, organisationId },
-    signsAs: role === "chairman" ? "deputy" : undefined,
-    formVersion: toLocalDate(deps.clock.now()),
-  });
-  return proposed.outcome === "proposed" ? proposed.proposal : "nobody";
+  return { ...standIn, isEndProposed };
 }
-
-/** Saves the term, unless the stand-in's other terms have changed since they were checked. */
-async function assignStandIn(
-  deps: StandInDeps,
-  by: Person,
-  { role, organisationId, actingSeat }: CoveredSeat,
-  term: StandInTerm,
-  checkedTerms: PersonRole[],
-): Promise<void> {
-  await assignRoles(deps, {
-    ...term,
-    organisationId,
-    roles: [role],
-    actor: actorFromSeat(actingSeat),
-    givenBy: [by.id],
-    precondition: assertUnchanged(checkedTerms, () => loadHeldTerms(deps, term.next)),
-  });
-  await notifyNewHolder(deps, organisationId, [role], term.next);
-}
-
-const loadHeldTerms = ({ clock, registry }: StandInDeps, { id }: Person): Promise<PersonRole[]> =>
-  registry.listCurrentAndFutureSeats(id, toLocalDate(clock.now()));
-
-const overlaps = (term: PersonRole, { from, until }: Absence): boolean =>
-  term.from <= until && (term.until ?? until) >= from;
 
 export const handler = page({
   name: "name-stand-in",

@@ -4,7 +4,7 @@ import { withCount } from "#schemas/values/plural.ts";
 export const standInMessages = defineMessages({
   vi: {
     title: "Cử người làm thay khi vắng",
-    lead: "Trong những ngày đã chọn, người làm thay nhận thư và làm được mọi việc của vai trò này. Người vắng mặt vẫn giữ vai trò. Quản trị viên cho thôi làm thay sớm được.",
+    lead: "Trong những ngày đã chọn, người làm thay nhận thư và làm được mọi việc của vai trò này. Người vắng mặt vẫn giữ vai trò.",
     seat: "Vai trò",
     name: "Họ và tên người làm thay",
     email: "Địa chỉ thư của người làm thay",
@@ -21,6 +21,12 @@ export const standInMessages = defineMessages({
       "Để cử người bỏ phiếu thay, xin mở đường dẫn trong thư mời của từng phiên. Ở đó cũng có cách gửi ý kiến bằng văn bản.",
     none: "Ông/bà không có vai trò nào cử được người làm thay ở trang này.",
     named: "Đã cử người làm thay.",
+    end: "Cho thôi làm thay",
+    proposeEnd: "Đề nghị cho thôi làm thay",
+    endWaits: "Đề nghị cho thôi đang chờ người thứ hai đồng ý.",
+    ended: "Đã cho thôi làm thay.",
+    notEnded: "Người này vẫn làm thay",
+    endReason: (dates: string) => `Thôi làm thay (${dates})`,
     errors: {
       order: "Ngày cuối không được trước ngày đầu",
       long: (days: number) => `Mỗi lần cử được nhiều nhất ${days} ngày`,
@@ -35,7 +41,7 @@ export const standInMessages = defineMessages({
   },
   en: {
     title: "Name a stand-in for an absence",
-    lead: "On the chosen dates, the stand-in gets the emails of this role and can do all of its work. The absent person keeps the role. An administrator can end the stand-in’s term early.",
+    lead: "On the chosen dates, the stand-in gets the emails of this role and can do all of its work. The absent person keeps the role.",
     seat: "Role",
     name: "Full name of the stand-in",
     email: "Email address of the stand-in",
@@ -52,6 +58,12 @@ export const standInMessages = defineMessages({
       "To name a deputy for a vote, open the link in that session’s invitation. It also explains how to send a written opinion.",
     none: "You have no role for which this page can name a stand-in.",
     named: "The stand-in has been named.",
+    end: "End this term",
+    proposeEnd: "Propose to end this term",
+    endWaits: "A proposal to end it awaits a second approval.",
+    ended: "The stand-in’s term has ended.",
+    notEnded: "The stand-in’s term has not ended",
+    endReason: (dates) => `No longer stands in (${dates})`,
     errors: {
       order: "The last day cannot be before the first",
       long: (days: number) => `A stand-in can be named for at most ${withCount(days, "day")}`,

@@ -73,12 +73,21 @@ export const remainingAbsence = ({ from, until }: Absence, day: LocalDate): Abse
 });
 
 export const describeStandIn = (name: string, seatLabel: string, absence: Absence, language: Language): string =>
-  `${name} (${seatLabel}): ${standInRow(absence, language).value}`;
+  `${name} (${seatLabel}): ${describeAbsence(absence, language)}`;
+
+export const describeAbsence = (
+  { from, until = from }: Pick<PersonRole, "from" | "until">,
+  language: Language,
+): string => `${formatLongDate(from, language)} – ${formatLongDate(until, language)}`;
+
+/** Names one term on its button. */
+export const toTermKey = (term: PersonRole): string =>
+  [seatKey(term), term.personId, term.from, term.until ?? ""].join(" ");
 
 export const standInRow = (
-  { from, until }: Absence,
+  absence: Absence,
   language: Language,
 ): { readonly label: string; readonly value: string } => ({
   label: standInMessages[language].dates,
-  value: `${formatLongDate(from, language)} – ${formatLongDate(until, language)}`,
+  value: describeAbsence(absence, language),
 });
