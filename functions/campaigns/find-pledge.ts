@@ -44,6 +44,13 @@ export async function findSignedPledge(
   return (await loadPledges(registry, campaignYear, owner)).find(({ signed }) => signed !== undefined);
 }
 
+/** Loads a unit's own pledges of every year. */
+export async function loadAllPledges({ registry }: Pick<Deps, "registry">, unitId: string): Promise<Pledge[]> {
+  const years = await registry.listCampaignYears();
+  const pledges = await Promise.all(years.map((year) => registry.findPledges(year, [unitId])));
+  return pledges.flat();
+}
+
 const loadPledges = (
   registry: Deps["registry"],
   campaignYear: CampaignYearKey,

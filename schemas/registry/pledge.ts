@@ -50,6 +50,8 @@ export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend
   enteredBy: z.string().optional(),
   /** The reason for allowing late registration and who allowed it. Visible to everyone who can see the pledge. */
   late: z.object({ reason: z.string(), by: z.string(), at: Instant }).optional(),
+  /** The registered unit that its applicant turned out to be. The pledge then counts and is listed only there. */
+  movedTo: Slug.optional(),
   version: NonNegativeInt,
 });
 export type Pledge = z.infer<typeof Pledge>;

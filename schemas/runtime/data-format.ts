@@ -87,6 +87,7 @@ export const migrations = [
   { name: "rekey-queues", to: 20, scope: "table" },
   { name: "recount-pauses", to: 21, scope: "table" },
   { name: "mark-emailed-receipts", to: 21, scope: "table" },
+  { name: "move-applicant-pledges", to: 21, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

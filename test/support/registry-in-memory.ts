@@ -74,6 +74,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     launchCampaignYear: unsupported,
     findPledges: () => Promise.resolve([]),
     savePledge: unsupported,
+    movePledge: unsupported,
     listPledgesByAlliance: unsupported,
     listPledgeSums: unsupported,
     listPastAwards: (id) => Promise.resolve(pastAwards.filter(({ organisationId }) => organisationId === id)),

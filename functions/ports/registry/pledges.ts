@@ -4,6 +4,8 @@ import type { Campaign } from "#schemas/registry/registry.ts";
 import type { SeatEventContent } from "#schemas/registry/seat-change.ts";
 import type { Lagging, Page } from "../paging.ts";
 
+export type PledgingUnit = Pick<Pledge, "allianceId" | "name" | "organisationId">;
+
 /** Stores campaign years and the pledges with which units register for them. */
 export type PledgeStore = {
   readonly findCampaignYear: (key: CampaignYearKey) => Promise<CampaignYear | undefined>;
@@ -25,6 +27,11 @@ export type PledgeStore = {
    * Saves a pledge with an optimistic lock on `before` (undefined for a new pledge). Throws `StaleWrite` on a conflict.
    */
   readonly savePledge: (pledge: Pledge, before: Pledge | undefined, mails?: readonly Mail[]) => Promise<void>;
+  /**
+   * Gives an applicant's pledge to the unit that she was confirmed as. If that is another unit and has signed its own,
+   * its own stands. Idempotent.
+   */
+  readonly movePledge: (pledge: Pledge, unit: PledgingUnit) => Promise<void>;
   /** Lists one page of the pledges in an alliance, ordered by unit name. */
   readonly listPledgesByAlliance: (
     campaignYear: CampaignYearKey,

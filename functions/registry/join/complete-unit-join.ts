@@ -1,3 +1,4 @@
+import { loadAllPledges } from "#functions/campaigns/find-pledge.ts";
 import type { NominationUpdate } from "#functions/nominations/dossier/editing.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
@@ -7,7 +8,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 
 /**
- * Completes a confirmed join request: moves the drafts made in the meantime to the registered unit, under its
+ * Completes a confirmed join request: moves the drafts and pledges of the meantime to the registered unit, under its
  * registered name. Idempotent; the sweep retries it if interrupted.
  */
 export async function completeUnitJoin(
@@ -28,6 +29,11 @@ export async function completeUnitJoin(
   for (const draft of await deps.nominations.listAllByOwner(applicant.id)) {
     const change = alignDraftWithUnit(draft, joining.unit, unit, { allianceId: alliance?.id, at });
     if (change) await saveEdit(deps, { before: draft, ...change });
+  }
+
+  for (const pledge of await loadAllPledges(deps, applicant.id)) {
+    const allianceId = alliance?.id ?? pledge.allianceId;
+    await deps.registry.movePledge(pledge, { organisationId: unit.id, name: unit.name, allianceId });
   }
 
   const seats = knownAs === undefined ? [] : await deps.registry.listSeatsByOrganisation(applicant.id);

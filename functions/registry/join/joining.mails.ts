@@ -27,6 +27,8 @@ const messages = {
     subject: (unit: string) => `Đã xác nhận: ${unit}`,
     body: (unit: string) =>
       `${unit} đã có trong danh bạ, và ông/bà là cán bộ lập hồ sơ của đơn vị. Hồ sơ ông/bà đã soạn được giữ nguyên; từ bây giờ ông/bà nộp được.`,
+    ownPledge: (year: number) =>
+      `Đơn vị đã có bản giao ước thi đua năm ${year} của mình. Bản đó có hiệu lực; bản ông/bà ký trong lúc chờ không được dùng.`,
     button: "Mở hồ sơ của tôi",
   },
   refused: {
@@ -94,15 +96,21 @@ export function joinRequestMail(
 
 /**
  * Builds the email that notifies the requester of the answer to a join request. Returns undefined if it is unanswered.
+ * In `ownPledgeYears`, the registered unit's own pledge stands instead of hers.
  */
-export function joinAnsweredMail({ unit, joining, asker }: JoinRequestFacts, publicUrl: string): Mail | undefined {
+export function joinAnsweredMail(
+  { unit, joining, asker }: JoinRequestFacts,
+  publicUrl: string,
+  ownPledgeYears: readonly number[] = [],
+): Mail | undefined {
   const { answer, version } = joining;
   if (!answer) return undefined;
   const head = { id: `unit-answered-${unit.id}-${version}`, kind: "unit-answered" } as const;
   if (answer.given === "confirmed") {
-    const { subject, body, button } = messages.confirmed;
+    const { subject, body, ownPledge, button } = messages.confirmed;
     return buildJoiningMail(asker, { ...head, subject: subject(unit.name) }, [
       paragraph(body(unit.name)),
+      ...ownPledgeYears.map((year) => paragraph(ownPledge(year))),
       { kind: "button", label: button, url: `${publicUrl}${routes.nominations()}` },
     ]);
   }

@@ -1,3 +1,4 @@
+import { loadAllPledges } from "#functions/campaigns/find-pledge.ts";
 import { refreshRecusalsOfPeople } from "#functions/nominations/stages/refresh-recusals.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
@@ -113,7 +114,7 @@ async function admitToKnownUnit(
   const admitted = { ...answered, unit };
   const officersToNotify = isNewOfficer ? officers : [];
   const mails = [
-    joinAnsweredMail(admitted, deps.publicUrl),
+    joinAnsweredMail(admitted, deps.publicUrl, await listYearsPledgedByBoth(deps, view.unit, unit)),
     ...officersToNotify.map((officer) => officerJoinedMail(admitted, officer, manager.person.name)),
   ].filter((mail) => mail !== undefined);
 
@@ -131,6 +132,16 @@ async function admitToKnownUnit(
   await deps.mailer.sendQueued(...mails);
   if (isNewOfficer) await refreshRecusalsOfPeople(deps, [applicant.id]);
   await tryCompleteUnitJoin(deps, answered.unit);
+}
+
+async function listYearsPledgedByBoth(
+  deps: AnswerJoinRequestDeps,
+  applied: Organisation,
+  registered: Organisation,
+): Promise<number[]> {
+  const signed = (await loadAllPledges(deps, applied.id)).filter((pledge) => pledge.signed);
+  const own = await Promise.all(signed.map((pledge) => deps.registry.findPledges(pledge, [registered.id])));
+  return own.flat().flatMap((pledge) => (pledge.signed ? [pledge.year] : []));
 }
 
 const admissionFacts = (unit: Organisation, applicant: Person) => ({

@@ -2,12 +2,12 @@ import * as z from "zod";
 import type { DataFormatStore, MigrationOptions } from "#functions/ports/migrations.ts";
 import { formatMarkerKey, type TableMigrationName } from "#schemas/runtime/data-format.ts";
 import { registryLayoutKey } from "#schemas/runtime/tables.ts";
+import { formatMarkerReader } from "../format-marker.ts";
 import { affiliateAccounts } from "./affiliate-accounts.ts";
 import { claimUniqueValues } from "./claim-unique-values.ts";
 import { copyAmendedLines } from "./copy-amended-lines.ts";
 import { countOpenNominations } from "./count-open-nominations.ts";
 import { followAnswers } from "./follow-answers.ts";
-import { formatMarkerReader } from "./format-marker.ts";
 import { indexAddresses } from "./index-addresses.ts";
 import { indexEmails } from "./index-emails.ts";
 import { indexLinks } from "./index-links.ts";
@@ -21,6 +21,7 @@ import { numberNominations } from "./number-nominations.ts";
 import { markBlankPapers } from "./papers/mark-blank-papers.ts";
 import { indexPhones } from "./registry/index-phones.ts";
 import { linkLoadedMergers } from "./registry/link-loaded-mergers.ts";
+import { moveApplicantPledges } from "./registry/move-applicant-pledges.ts";
 import { moveEndedUnits } from "./registry/move-ended-units.ts";
 import { retainPeopleLists } from "./retain-people-lists.ts";
 import type { TableScanner } from "./scan-table.ts";
@@ -81,6 +82,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "rekey-queues": indexNominations,
   "recount-pauses": countOpenNominations,
   "mark-emailed-receipts": markEmailedReceipts,
+  "move-applicant-pledges": moveApplicantPledges,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */

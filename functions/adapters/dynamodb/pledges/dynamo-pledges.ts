@@ -2,14 +2,14 @@ import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { CampaignYear, type CampaignYearKey, Pledge, PledgeSum, toCampaignYearId } from "#schemas/registry/pledge.ts";
-import { toUnitSortKey } from "#schemas/values/name-order.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys, sha256Hex } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
+import { buildEditedRowWrites } from "../registry/edited-rows.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { WorkTable } from "../work-table.ts";
-import { buildEditedRowWrites } from "./edited-rows.ts";
+import { buildPledgeWrites, movePledge } from "./pledge-writes.ts";
 
 const pageSize = 100;
 
@@ -27,6 +27,7 @@ export const createPledgeMethods = (
   | "findCampaignYear"
   | "listCampaignYears"
   | "savePledge"
+  | "movePledge"
   | "launchCampaignYear"
   | "findPledges"
   | "listPledgesByAlliance"
@@ -61,26 +62,9 @@ export const createPledgeMethods = (
       Pledge,
       ids.map((id) => keys.pledge(campaignYear, id)),
     ),
-  savePledge: async (pledge, before, mails = []) => {
-    const { organisationId, allianceId, name, signed } = pledge;
-    const version = (before?.version ?? 0) + 1;
-    const put = {
-      ...keys.pledge(pledge, organisationId),
-      placePK: indexPartitions.placeOfPledges(pledge, allianceId),
-      placeSK: `${toUnitSortKey(name)}#${organisationId}`,
-      ...pledge,
-      version,
-    };
-    await table.write([
-      { put, when: before ? { version: before.version } : "absent" },
-      {
-        at: keys.pledgeSum(pledge, allianceId),
-        set: { allianceId },
-        add: { pledged: signed && !before?.signed ? 1 : 0 },
-      },
-      ...buildOutboxWrites(mails, clock.now()),
-    ]);
-  },
+  savePledge: (pledge, before, mails = []) =>
+    table.write([...buildPledgeWrites({ before, after: pledge }), ...buildOutboxWrites(mails, clock.now())]),
+  movePledge: (pledge, unit) => movePledge(table, pledge, unit),
   listPledgesByAlliance: (campaignYear, allianceId, cursor) =>
     table.queryLagging(Pledge, {
       index: "byPlace",

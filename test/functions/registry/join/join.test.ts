@@ -1,6 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { moveApplicantPledges } from "#functions/adapters/dynamodb/migrations/registry/move-applicant-pledges.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { enterCode } from "#functions/auth/sign-in/enter-code.handler.ts";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";
 import { verifyEmailMessages } from "#functions/auth/verify-email.messages.ts";
@@ -14,6 +16,7 @@ import { answerJoinRequestByLink } from "#functions/registry/join/answer-join-re
 import { requestToJoin } from "#functions/registry/join/request-to-join.handler.ts";
 import { verifyJoinCode } from "#functions/registry/join/verify-join-code.handler.ts";
 import { listOrganisations } from "#functions/registry/organisations/list-organisations.handler.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
@@ -23,6 +26,7 @@ import { deskFixture } from "#test/support/desk-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { vacateSeats, withoutWrites } from "#test/support/refusals.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { fillServedForm } from "#test/support/served-form.ts";
 import { mailboxFormDriver, successorName } from "../people/passed-mailbox/mailbox-forms.ts";
 
@@ -363,6 +367,70 @@ describe("a cooperative that is not listed", () => {
     const notices = deps.mails.filter(({ kind }) => kind === "unit-answered");
     expect(notices).toHaveLength(1);
     expect(notices[0]?.subject).toMatch(answer?.given === "confirmed" ? /^Đã xác/ : /^Chưa/);
+  });
+});
+
+describe("a pledge that is signed while the request waits", () => {
+  const year = { campaignId: "phong-trao", year: 2022 };
+  const system = { actor: { kind: "system" }, facts: {} } as const;
+  const sign = (organisationId: string, name: string, signer: string) => {
+    const signed = { personId: "p-ky", name: signer, position: "Giám đốc", at: deps.clock.now() };
+    const pledge = { ...year, organisationId, name, allianceId: "lm-kon-tum", titles: [], targets: [], version: 0 };
+    return deps.registry.savePledge({ ...pledge, signed }, undefined);
+  };
+  const readProvince = async () => ({
+    listed: (await deps.registry.listPledgesByAlliance(year, "lm-kon-tum")).items.map(
+      ({ organisationId, name, signed }) => [organisationId, name, signed?.name],
+    ),
+    total: (await deps.registry.listPledgeSums(year))[0]?.pledged,
+  });
+  const applyAndSign = async (form: JoinForm) => {
+    const { unit } = await join(form);
+    await sign(unit.id, unit.name, "Ksor Mai");
+    return unit;
+  };
+  const poKo = { unit: "hop tac xa PO KO", registrationNumber: "" };
+  const answerText = () => deps.mails.find(({ kind }) => kind === "unit-answered")?.text;
+
+  beforeEach(() => {
+    const text = { name: "Phong trào", pledge: "Cam kết", until: "2022-12-01", openedAt: deps.clock.now() };
+    return deps.registry.launchCampaignYear({ ...year, ...text, id: anId("c", 1) }, undefined, system);
+  });
+
+  it("moves to the registered unit, and is listed and counted once", async () => {
+    await applyAndSign(poKo);
+    await submitByLink(unitTokens("lan")[0]!, { answer: "confirmed" });
+
+    expect(await readProvince()).toEqual({ listed: [["htx-po-ko", "HTX Pô Kô", "Ksor Mai"]], total: 1 });
+    expect(answerText()).not.toContain("giao ước");
+  });
+
+  it("yields to the unit's own, and her email says so", async () => {
+    await sign("htx-po-ko", "HTX Pô Kô", "Y Hoa");
+    await applyAndSign(poKo);
+    await submitByLink(unitTokens("lan")[0]!, { answer: "confirmed" });
+
+    expect(await readProvince()).toEqual({ listed: [["htx-po-ko", "HTX Pô Kô", "Y Hoa"]], total: 1 });
+    expect(answerText()).toContain("giao ước thi đua năm 2022 của mình");
+  });
+
+  it("takes the name under which a new unit is confirmed", async () => {
+    const { id } = await applyAndSign({});
+    await submitByLink(unitTokens("lan")[0]!, { answer: "confirmed", name: "HTX Nam Yang Mới" });
+
+    expect(await readProvince()).toEqual({ listed: [[id, "HTX Nam Yang Mới", "Ksor Mai"]], total: 1 });
+  });
+
+  it("is moved once by the migration, if an earlier release left it behind", async () => {
+    const { unit } = await join(poKo);
+    await submitByLink(unitTokens("lan")[0]!, { answer: "confirmed" });
+    await sign(unit.id, unit.name, "Ksor Mai");
+
+    const table = dynamoWorkTable(localConfig.tables.work);
+    await moveApplicantPledges({ table, scanner: scanFromStart() });
+    await moveApplicantPledges({ table, scanner: scanFromStart() });
+
+    expect(await readProvince()).toEqual({ listed: [["htx-po-ko", "HTX Pô Kô", "Ksor Mai"]], total: 1 });
   });
 });
 
