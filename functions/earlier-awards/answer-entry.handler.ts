@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, InvalidInput, StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -110,7 +111,7 @@ async function loadViewedEntry(deps: AnswerDeps, request: AnswerRequest): Promis
 async function removeScanPage(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry): Promise<Reply> {
   const { entry, actions } = viewed;
   const dismissesLate = entry.state !== "draft" && request.form.has("late");
-  if (!actions.includes("send") && !dismissesLate) return showAgain(request, viewed, { problem: "changed" });
+  if (!actions.includes("send") && !dismissesLate) return refuseLateMove(request, entry);
 
   await discardUpload(deps, entry.id, request.form);
   const fileId = request.form.get("remove");
@@ -126,7 +127,7 @@ async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: Viewed
   if (move.recordedAs === "answered" && !findConfirmerSeat(viewer, scope, entry))
     throw new Forbidden(`The viewer may not confirm or refuse entry ${entry.id}`);
   if (entry.state === move.state) return answerMoveAlreadyMade(deps, request, viewed, move);
-  if (!actions.includes(move.action)) return showAgain(request, viewed, { problem: "changed" });
+  if (!actions.includes(move.action)) return refuseLateMove(request, entry);
 
   if (move.action === "send") {
     const refusal = await refuseIncompleteScan(deps, request, viewed);
@@ -165,7 +166,15 @@ async function answerMoveAlreadyMade(
   const { by, reason } = entry[move.recordedAs] ?? {};
   const postedReason = reasonForm(request.pageContext.language).parse(request.form).values?.reason;
   const isRepeat = reason === undefined || (by?.id === viewer.person.id && reason === postedReason);
-  return isRepeat ? seeOther(routes.earlierAward(entry.id)) : showAgain(request, viewed, { problem: "changed" });
+  return isRepeat ? seeOther(routes.earlierAward(entry.id)) : refuseLateMove(request, entry);
+}
+
+function refuseLateMove({ pageContext, form }: AnswerRequest, entry: EarlierAward): Promise<Reply> {
+  const act = entry.withdrawn ?? entry.answered;
+  return notRecorded(pageContext, routes.earlierAward(entry.id), {
+    form: reasonForm(pageContext.language).parse(form),
+    answered: act && { name: act.by.name, at: act.at },
+  });
 }
 
 async function refuseIncompleteScan(

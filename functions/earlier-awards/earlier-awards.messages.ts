@@ -91,7 +91,6 @@ export const earlierAwardMessages = defineMessages({
     reason: "Lý do",
     again: "Sửa và khai báo lại",
     another: "Khai báo năm khác cho tập thể, cá nhân này",
-    changed: "Khai báo này vừa được xử lý; xin xem tình trạng bên dưới",
     numberTaken:
       "Số mới đang được dùng cho một quyết định khác trong cùng năm, nên chưa xác nhận được. Xin đính chính quyết định đó trước, hoặc không xác nhận đính chính này",
     partlyConfirmed:
@@ -187,7 +186,6 @@ export const earlierAwardMessages = defineMessages({
     reason: "Reason",
     again: "Correct and enter again",
     another: "Enter another year for this awardee",
-    changed: "This entry has just been handled; see its status below",
     numberTaken:
       "Another decision of that year now has the new number. Correct that one first, or refuse this correction",
     partlyConfirmed:

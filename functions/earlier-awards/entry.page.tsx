@@ -40,7 +40,7 @@ export type EntryPageProps = {
   readonly confirmation?: FormState;
   readonly upload?: PresignedUploadForm | undefined;
   readonly uploadStatus?: UploadStatus;
-  readonly problem?: "changed" | "duplicate" | "noScan" | "numberTaken" | "partlyConfirmed" | undefined;
+  readonly problem?: "duplicate" | "noScan" | "numberTaken" | "partlyConfirmed" | undefined;
 };
 
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */

@@ -1,5 +1,5 @@
 import pRetry from "p-retry";
-import { StaleWrite } from "./pure/errors.ts";
+import { IllegalMove, StaleWrite } from "./pure/errors.ts";
 
 type RetryOptions<Result> = {
   /** Each round has one winner, so this should exceed the number of concurrent writers. */
@@ -40,6 +40,19 @@ export async function retryOnConflict<Result>(
     });
   } catch (error) {
     if (error instanceof StaleWrite && onExhausted) return onExhausted(error);
+    throw error;
+  }
+}
+
+/**
+ * For a store that checks a write against a newer state than its caller has read. Its `IllegalMove` then becomes a
+ * conflict, so that `retryOnConflict` judges the form again, and can recognise a repeat.
+ */
+export async function conflictIfOvertaken(write: Promise<void>): Promise<void> {
+  try {
+    await write;
+  } catch (error) {
+    if (error instanceof IllegalMove) throw new StaleWrite(error.message, { cause: error });
     throw error;
   }
 }

@@ -9,6 +9,7 @@ import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -80,7 +81,7 @@ async function withdraw(
   nomination: Nomination,
   seat: PersonRole,
 ): Promise<Reply> {
-  const result = await withdrawDossier(deps, nomination.id, seat);
+  const result = await retryOnConflict(() => withdrawDossier(deps, nomination.id, seat));
   switch (result.outcome) {
     case "withdrawn":
     case "already":

@@ -135,6 +135,8 @@ export const ProvinceSubmission = z.object({
     confirmed: z.object({ by: Account, as: Actor, at: Instant }),
     revision: PositiveInt,
   }).optional(),
+  /** The hash of the last dropped correction and of its reason, which tells a repeated form from another answer. */
+  droppedRenumbering: Digest.optional(),
   createdAt: Instant,
   version: NonNegativeInt,
 });

@@ -22,8 +22,10 @@ function findPath({ links, title }: BrowserPage, part: string): string {
   return link.href;
 }
 
-/** Sets up a bloc of Gia Lai, and has its meeting recorded and confirmed. Returns the record's path. */
-export async function playBlocMeeting(host: SeasonHost): Promise<string> {
+const picture = { mediaType: "image/png", bytes: aSealPicture(200) };
+
+/** Gives Gia Lai a season of its own, and a bloc that HTX Nam Yang leads. */
+export async function setUpBloc(host: SeasonHost): Promise<void> {
   const { url } = host;
   await loadProvincialSeason(host);
   const province = await signedInBrowser(url, reviewer);
@@ -35,13 +37,15 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   await submit(url, reviewer, findPath(await province.open("/blocs"), "/blocs/2022/lien-minh"), {
     added: "HTX vận tải Diên Hồng",
   });
-  await submit(url, reviewer, "/blocs?year=2023");
+}
 
+/** Nominates the bloc's leader for a flag, and appraises it with a mistyped score. */
+export async function appraiseBlocNominee(host: SeasonHost) {
+  const { url } = host;
   const { id, name, officer } = await createDraftNomination(host, {
     season: giaLaiSeason.id,
     award: "FLAG_PROVINCE",
   });
-  const picture = { mediaType: "image/png", bytes: aSealPicture(200) };
   const papers = (["score-sheet", "tax-confirmation"] as const).map((slot) => ({
     ...picture,
     slot,
@@ -52,6 +56,17 @@ export async function playBlocMeeting(host: SeasonHost): Promise<string> {
   await host.settled();
   await reviewByMail(url, reviewer, `${name}, Cờ`, { answer: "approve", score: "29" });
   await host.settled();
+  return { id, officer };
+}
+
+/** Sets up a bloc of Gia Lai, and has its meeting recorded and confirmed. Returns the record's path. */
+export async function playBlocMeeting(host: SeasonHost): Promise<string> {
+  const { url } = host;
+  await setUpBloc(host);
+  await submit(url, reviewer, "/blocs?year=2023");
+  const { id, officer } = await appraiseBlocNominee(host);
+
+  const province = await signedInBrowser(url, reviewer);
   const correction = findPath(await province.open(`/nominations/${id}`), "/correct-score");
   await submit(url, reviewer, correction, { score: "92,5", reason: "Gõ nhầm điểm" });
   await submit(url, demoUsers.desk, correction, { score: "92,5" });

@@ -1,8 +1,10 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
@@ -65,7 +67,7 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
     defaults: { unit: others.length === 1 ? others[0]?.id : undefined },
     render: (state) =>
       LateAdmissionPage({ year, search, where, ...searchResult, own: found.filter(isOwnUnit), form: state }),
-    save: async (values) => {
+    save: async (values, posted) => {
       const { errors } = lateAdmissionMessages[pageContext.language];
       const unit = found.find(({ id }) => id === values.unit);
       const responsibleAlliance = unit && (await findResponsibleAlliance(deps, unit));
@@ -73,9 +75,13 @@ export async function admitLate(deps: AdmitLateDeps, request: SignedInRequest<{ 
       if (isOwnUnit(unit)) return { errors: { unit: errors.ownUnit }, status: 403 };
 
       const { allianceId } = responsibleAlliance;
-      const outcome = await admitUnit(deps, request, { year, unit, allianceId, reason: values.reason });
-      if (outcome === "already-signed") return { errors: { unit: errors.signed } };
-      return `${routes.campaigns()}?year=${year.id}&alliance=${allianceId}`;
+      const { reason } = values;
+      const late = await retryOnConflict(() => admitUnit(deps, request, { year, unit, allianceId, reason }));
+      if (late === "already-signed") return { errors: { unit: errors.signed } };
+
+      const path = `${routes.campaigns()}?year=${year.id}&alliance=${allianceId}`;
+      if (late.reason === reason) return path;
+      return notRecorded(pageContext, path, { form: posted, answered: { name: late.by, at: late.at } });
     },
   });
 }
@@ -85,12 +91,12 @@ function toCollectiveCase({ id, name }: Organisation) {
   return { nominee: { kind: "collective", name, organisationId: id }, ownerId: id, allianceId: undefined } as const;
 }
 
-/** Stores an unsigned pledge that carries the admission, and emails those who can sign it. Idempotent. */
+/** Stores an unsigned pledge that carries the admission, and emails those who can sign it. Returns the admission that stands. */
 async function admitUnit(
   deps: AdmitLateDeps,
   { viewer, pageContext }: Pick<SignedInRequest, "pageContext" | "viewer">,
   { year, unit, allianceId, reason }: Admission,
-): Promise<"admitted" | "already-signed"> {
+): Promise<"already-signed" | NonNullable<Pledge["late"]>> {
   const [existing] = await deps.registry.findPledges(year, [unit.id]);
   if (existing?.signed) return "already-signed";
 
@@ -111,7 +117,7 @@ async function admitUnit(
 
   if (!existing) await deps.registry.savePledge(pledge, undefined, mails);
   await deps.mailer.send(...mails);
-  return "admitted";
+  return late;
 }
 
 const readSearchTerm = (fields: URLSearchParams): string => Line.parse(fields.get("q") ?? "").slice(0, maxSearchChars);

@@ -2,10 +2,9 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type StateOf, type ValuesOf, withErrors } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { IllegalMove, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { conflictIfOvertaken, retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { type CampaignYear, toCampaignYearId } from "#schemas/registry/pledge.ts";
@@ -121,17 +120,11 @@ async function saveCampaignYear(
   newCampaign: Campaign | undefined,
   seat: PersonRole,
 ): Promise<void> {
-  const { id, name, year, until } = launched;
+  const { name, year, until } = launched;
   const summary = `${launchMessages.vi.title}: ${name}, ${year}, đến hết ${formatShortDate(until)}`;
   const auditEntry = { actor: actorFromSeat(seat), facts: { name: summary } };
 
-  try {
-    await registry.launchCampaignYear(launched, newCampaign, auditEntry);
-  } catch (error) {
-    // A concurrent request opened or extended the same year. Validate the form again against the new state.
-    if (error instanceof IllegalMove) throw new StaleWrite(`Campaign year ${id} changed`, { cause: error });
-    throw error;
-  }
+  await conflictIfOvertaken(registry.launchCampaignYear(launched, newCampaign, auditEntry));
 }
 
 export const handler = page({

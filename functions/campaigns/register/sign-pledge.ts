@@ -1,4 +1,5 @@
-import { type FormState, withErrors } from "#functions/platform/forms/form.rules.ts";
+import { type FormState, type Values, withErrors } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -10,7 +11,7 @@ import type { CampaignYear, Pledge } from "#schemas/registry/pledge.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { findResponsibleAlliance } from "../home-alliance.ts";
 import { registrationState, listPledgeTitles } from "../pledge.rules.ts";
 import { registerMessages } from "./register.messages.ts";
@@ -37,8 +38,8 @@ type PledgeContext = {
 type PledgeDeps = Pick<Deps, "clock" | "registry">;
 type PledgeRequest = Pick<PageRequest, "form" | "pageContext" | "method" | "query">;
 
-/** A unit's registration that can still be signed. */
-type OpenRegistration = Omit<PledgeContext, "isOnPaper"> & {
+/** A unit's registration, with the pledge that stands. */
+type Registration = Omit<PledgeContext, "isOnPaper"> & {
   readonly pledge: Pledge | undefined;
   readonly offer: PledgeOffer;
   readonly allianceId: Pledge["allianceId"];
@@ -67,25 +68,39 @@ export function signPledge(
     // An officer may replace a paper pledge, but a reviewer never an officer's.
     const isOfficers = isOnPaper && isSigned && pledge.enteredBy === undefined;
     const open = !isOfficers && registrationState(year, pledge, toLocalDate(deps.clock.now())) !== "over";
-    const isViewingSigned = method === "GET" && isSigned && !query.has("edit");
-    if (!open || isViewingSigned) {
-      const status = method === "POST" && (isOfficers || !isSigned) ? 409 : 200;
-      return htmlReply(pageContext, PledgeStatusPage, { year, unit, pledge, open, isOfficers, isOnPaper }, status);
-    }
+    const isViewingSigned = isSigned && !query.has("edit");
+    if (method === "GET" && (!open || isViewingSigned))
+      return htmlReply(pageContext, PledgeStatusPage, { year, unit, pledge, open, isOfficers, isOnPaper });
 
     const offer = { titles: listPledgeTitles(unit), predefined, isOnPaper };
     const registration = { year, unit, person, pledge, offer, allianceId: responsibleAlliance.allianceId };
+    if (!open) return compareWithSigned(request, registration, isOfficers);
     if (method !== "GET") return savePostedPledge(deps, request, registration);
     const form = editPledgeForm(pageContext.language, offer, pledge);
     return showForm(request, registration, { form, asksConsent: isSigned });
   });
 }
 
-async function savePostedPledge(
-  deps: PledgeDeps,
-  request: PledgeRequest,
-  registration: OpenRegistration,
+/** Answers a form that comes after the last day, or a paper pledge that comes after an officer's. */
+function compareWithSigned(
+  { pageContext, form }: PledgeRequest,
+  { year, person, pledge, offer }: Registration,
+  isOfficers: boolean,
 ): Promise<Reply> {
+  const { own } = parsePledgeForm(pageContext.language, offer, pledge, form);
+  const isRepeat =
+    pledge !== undefined && own.values !== undefined && isSamePledge(pledge, toSignedPledge(own.values, person));
+  const messages = registerMessages[pageContext.language];
+  const why = isOfficers ? messages.paper.officers : `${messages.closedTitle(formatShortDate(year.until))}.`;
+  return answerSettled(pageContext, pagePathname(pageContext), { isRepeat, form: own, why });
+}
+
+const toSignedPledge = (values: Values<PledgeFields>, person: Person) => ({
+  ...toRegistration(values),
+  signed: { personId: person.id, name: values.signer ?? person.name, position: values.position },
+});
+
+async function savePostedPledge(deps: PledgeDeps, request: PledgeRequest, registration: Registration): Promise<Reply> {
   const { pageContext, form } = request;
   const { year, unit, person, pledge, offer } = registration;
   const { own, compared } = parsePledgeForm(pageContext.language, offer, pledge, form);
@@ -93,10 +108,9 @@ async function savePostedPledge(
   const refuse = () => showForm(request, registration, { form: compared, asksConsent }, compared.status);
   if (!own.values) return refuse();
 
-  const pledged = toRegistration(own.values);
-  const signer = { personId: person.id, name: own.values.signer ?? person.name, position: own.values.position };
+  const pledged = toSignedPledge(own.values, person);
   const redirect = seeOther(pagePathname(pageContext));
-  if (pledge && isSamePledge(pledge, { ...pledged, signed: signer })) return redirect;
+  if (pledge && isSamePledge(pledge, pledged)) return redirect;
   if (!compared.values) return refuse();
 
   const wasYearCorrectedSince = (form.get("correctedAt") ?? "") !== (year.correctedAt ?? "");
@@ -114,7 +128,7 @@ async function savePostedPledge(
     allianceId: pledge?.allianceId ?? registration.allianceId,
     ...(pledge?.late && { late: pledge.late }),
     ...pledged,
-    signed: { ...signer, at: deps.clock.now() },
+    signed: { ...pledged.signed, at: deps.clock.now() },
     ...(offer.isOnPaper && { enteredBy: person.name }),
   };
   await deps.registry.savePledge(next, pledge);
@@ -123,7 +137,7 @@ async function savePostedPledge(
 
 function showForm(
   { pageContext }: PledgeRequest,
-  { year, unit, person, pledge, offer }: OpenRegistration,
+  { year, unit, person, pledge, offer }: Registration,
   state: { readonly form: FormState<PledgeFields>; readonly asksConsent: boolean },
   status = 200,
 ): Promise<Reply> {

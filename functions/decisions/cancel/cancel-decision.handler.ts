@@ -1,6 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
-import { UnsavedInputPage } from "#functions/platform/components/forms/unsaved-input.tsx";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -11,9 +11,7 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { Line } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { amendMessages } from "../amend/amend.messages.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
-import { decisionDetailMessages } from "../record/decision.messages.ts";
 import { cancelUnsignedDecision } from "../record/end-decision.ts";
 import { loadDecision } from "../record/find-decision.ts";
 import { CancelDecisionPage, TooLateToCancelPage, cancelDecisionForm } from "./cancel-decision.page.tsx";
@@ -70,9 +68,7 @@ async function showAlreadyCancelled(request: CancelRequest, decision: Decision):
     by?.kind === "person" && by.personId === seat.personId && reason === Line.parse(form.values?.reason ?? "");
   if (method === "GET" || isRepeat) return redirectToCancelled(request, decision);
 
-  const { notices } = decisionDetailMessages[pageContext.language];
-  const back = { href: routes.decision(decision.id), label: amendMessages[pageContext.language].back };
-  return htmlReply(pageContext, UnsavedInputPage, { form, lead: notices.changed.title, back }, 409);
+  return notRecorded(pageContext, routes.decision(decision.id), { form });
 }
 
 function showTooLate(request: CancelRequest, decision: Decision): Promise<Reply> {
@@ -92,6 +88,7 @@ function serveCancelForm(deps: CancelDeps, request: CancelRequest, decision: Dec
         reason: Line.parse(reason),
         by: actorFromSeat(request.seat),
       });
+      if (outcome === "already") return showAlreadyCancelled(request, await loadDecision(deps, decision.id));
       return outcome === "signed" ? showTooLate(request, decision) : redirectToCancelled(request, decision);
     },
   });

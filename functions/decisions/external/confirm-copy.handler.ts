@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadUnrecordedUploads } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import type { StateOf, ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -64,10 +65,14 @@ export async function confirmCopy(deps: ConfirmDeps, request: ConfirmRequest): P
   if (upload && method === "GET" && query.has("file")) return openFile(deps, request, upload);
 
   if (!waiting) {
-    if (isRepeatedAnswer(request, decision, progress)) return seeOther(routes.decisionConfirm(decision.id));
-    return showState(request, decision, findLastOutcome(decision, progress), 409);
+    if (method === "GET") return showState(request, decision, findLastOutcome(decision, progress));
+    return answerSettled(request.pageContext, routes.decisionConfirm(decision.id), {
+      isRepeat: isRepeatedAnswer(request, decision, progress),
+      form: confirmCopyForm(request.pageContext.language).parse(request.form),
+      answered: (progress ?? decision.external)?.returned ?? findConfirmedCopy(decision, progress)?.confirmer,
+    });
   }
-  if (!(await mayConfirm(deps, waiting, viewer))) return showState(request, decision, "others", 403);
+  if (!(await mayConfirm(deps, waiting, viewer))) return showState(request, decision, "others");
 
   const refusal = isSigning(decision) ? await refuseRepeat(deps, request, decision) : undefined;
   return refusal ?? serveAnswerForm(deps, request, waiting);
@@ -149,10 +154,9 @@ function showState(
   { pageContext, method, form }: ConfirmRequest,
   decision: Decision,
   state: ConfirmationState,
-  refusalStatus: 403 | 409,
 ): Promise<Reply> {
   const props = { decision, state, form: confirmCopyForm(pageContext.language).parse(form) };
-  return htmlReply(pageContext, ConfirmationStatePage, props, method === "GET" ? 200 : refusalStatus);
+  return htmlReply(pageContext, ConfirmationStatePage, props, method === "GET" ? 200 : 403);
 }
 
 async function mayConfirm(deps: ConfirmDeps, { decision, filing, work }: WaitingCopy, viewer: Viewer) {

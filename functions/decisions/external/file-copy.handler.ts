@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import type { StateOf, ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled, notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -82,11 +83,23 @@ async function showFilingClosed(deps: FilingDeps, request: FilingRequest, decisi
   const { pageContext, method, form } = request;
   const owner = { ownerId: uploadOwnerId(decision, "first"), files: decision.external?.files ?? [], isOpen: false };
   await discardUpload(deps, owner.ownerId, form);
-  const uploadStatus = await loadUploadStatus(deps, request, owner);
-  if (!form.has("number") && uploadStatus.late.length === 0) return seeOther(routes.decision(decision.id));
+  const removesFiledCopy = form.get("remove") === findCurrentUpload(decision.external)?.id;
+  if (removesFiledCopy) return notRecorded(pageContext, routes.decision(decision.id));
 
-  const props = { decision, uploadStatus, form: entryForm(pageContext.language).parse(form) };
-  return htmlReply(pageContext, FilingClosedPage, props, method === "POST" ? 409 : 200);
+  const uploadStatus = await loadUploadStatus(deps, request, owner);
+  if (form.has("number")) return compareWithFiled(request, decision);
+  if (uploadStatus.late.length === 0) return seeOther(routes.decision(decision.id));
+  return htmlReply(pageContext, FilingClosedPage, { decision, uploadStatus }, method === "POST" ? 409 : 200);
+}
+
+function compareWithFiled({ pageContext, form: posted }: FilingRequest, { id, external, signedCopy }: Decision) {
+  const form = entryForm(pageContext.language).parse(posted);
+  const hasSameEntry = canonicalJson(form.values) === canonicalJson(external?.entry);
+  return answerSettled(pageContext, routes.decisionIssue(id), {
+    isRepeat: posted.get("action") === "send" && signedCopy?.sha256 === posted.get("sha256") && hasSameEntry,
+    form,
+    why: signingMessages[pageContext.language].closed,
+  });
 }
 
 async function openFile({ files }: FilingDeps, decision: SigningDecision, name: string | null) {

@@ -4,7 +4,6 @@ import { formatAwardeeCount } from "#functions/nominations/letters/grant.rules.t
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
-import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import type { PresignedUploadForm } from "#functions/platform/components/forms/upload-form.tsx";
 import { PageHead, Layout } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
@@ -167,15 +166,15 @@ export function ArchivedCopyPage({ entry }: { readonly entry: RegisterEntry }) {
   );
 }
 
-type ClosedProps = Pick<Props, "form" | "uploadStatus"> & { readonly decision: Decision };
+type ClosedProps = Pick<Props, "uploadStatus"> & { readonly decision: Decision };
 
-export function FilingClosedPage({ decision, form, uploadStatus }: ClosedProps) {
+export function FilingClosedPage({ decision, uploadStatus }: ClosedProps) {
   const messages = signingMessages[usePageContext().language];
   return (
     <Layout title={messages.title}>
       <PageHead title={messages.title} lead={messages.closed} />
       <PendingUploads status={uploadStatus} />
-      <UnsavedInput form={form} />
+
       <ButtonLink href={routes.decision(decision.id)}>{messages.back}</ButtonLink>
     </Layout>
   );

@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -50,11 +51,22 @@ export async function replaceCopy(deps: ReplaceDeps, request: ReplaceRequest): P
   if (!hasFiledCopy(decision)) return seeOther(routes.decision(decision.id));
 
   if (query.has("file")) return seeOther(await createFileUrl(deps, { decision, progress }, query.get("file")));
-  if (method !== "GET" && form.has("remove")) return removeUpload(deps, { decision, progress }, form);
+  if (method !== "GET" && form.has("remove")) return removeUpload(deps, request, { decision, progress });
   return serveReasonForm(deps, request, { decision, progress });
 }
 
-async function removeUpload(deps: ReplaceDeps, { decision, progress }: Records, form: URLSearchParams): Promise<Reply> {
+async function removeUpload(
+  deps: ReplaceDeps,
+  { form, pageContext }: ReplaceRequest,
+  { decision, progress }: Records,
+): Promise<Reply> {
+  const file = progress.files.find(({ id }) => id === form.get("remove"));
+  const isConfirmed =
+    file?.state === "accepted" &&
+    file.id !== findCurrentUpload(progress)?.id &&
+    progress.confirmed.at(-1)?.copy.sha256 === file.sha256;
+  if (isConfirmed) return notRecorded(pageContext, routes.decisionReplace(decision.id));
+
   await discardUpload(deps, uploadOwnerId(decision, "replacement"), form);
   if (findCurrentUpload(progress)?.id === form.get("remove"))
     await deps.decisions.saveReplacement(clearFiling(progress));

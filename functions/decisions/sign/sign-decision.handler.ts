@@ -2,8 +2,9 @@ import * as providers from "#functions/adapters/providers.ts";
 import { deadLinkReply } from "#functions/auth/dead-link.ts";
 import type { DeadLinkReason } from "#functions/auth/resolve-link.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
-import { InvalidInput } from "#functions/platform/pure/errors.ts";
+import { InvalidInput, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
@@ -73,7 +74,10 @@ async function serveSignLink(deps: SignDeps, request: LinkRequest): Promise<Repl
 
   const action = parseAction(request);
   const context = await loadSigningContext(deps, resolved.decision);
-  if (resolved.outcome === "signed") return serveSignedDecision(deps, request, resolved.decision, context);
+  if (resolved.outcome === "signed") {
+    const { decision } = resolved;
+    return action === "show" ? showSigned(deps, request, decision, context) : answerSigned(deps, request, decision);
+  }
 
   const at = deps.clock.now();
   const signer = await loadSignerForLink(deps.registry, resolved.link, toLocalDate(at));
@@ -90,16 +94,15 @@ async function serveSignLink(deps: SignDeps, request: LinkRequest): Promise<Repl
 
 async function explainDeadLink(
   deps: SignDeps,
-  { form, pageContext }: LinkRequest,
+  { form, method, pageContext }: LinkRequest,
   link: Link,
   why: DeadLinkReason,
 ): Promise<Reply> {
   const ownReturn = why === "cancelled" ? await findOwnReturn(deps, link) : undefined;
-  const typed = form.get("reason")?.trim() ?? "";
-  // Only the general page gives back a text that was not saved.
-  const hasUnsavedText = typed !== "" && typed !== ownReturn?.reason;
-  if (!ownReturn || hasUnsavedText) return deadLinkReply(pageContext, why);
-  return htmlReply(pageContext, DraftSentBackPage, ownReturn, 410);
+  const reason = signForm(pageContext.language, false, []).parse(form).values?.reason;
+  // Only the general page says that a form was not recorded, and gives its text back.
+  if (!ownReturn || (method === "POST" && reason !== ownReturn.reason)) return deadLinkReply(pageContext, why);
+  return htmlReply(pageContext, DraftSentBackPage, ownReturn, method === "POST" ? 200 : 410);
 }
 
 function parseAction({ method, form }: LinkRequest): "return" | "show" | "sign" | "unanswered" {
@@ -143,7 +146,7 @@ async function sendBack(deps: SignDeps, request: LinkRequest, pending: Signature
   }
 
   const isSentBack = await sendDraftBack(deps, { decision, link, seasonName, signer: signer.name, reason });
-  if (!isSentBack) return seeOther(routes.signLink(request.token));
+  if (!isSentBack) throw new StaleWrite(`Decision ${decision.id} was signed or cancelled meanwhile`);
   return htmlReply(request.pageContext, DraftSentBackPage, { season: seasonName, reason });
 }
 
@@ -240,17 +243,21 @@ function defineSignForm({ mode }: SignDeps, { pageContext }: LinkRequest, { amen
 }
 
 /** A repeated POST resumes the workflow, because the first one may have failed after it saved the approval. */
-async function serveSignedDecision(
+async function answerSigned(deps: SignDeps, request: LinkRequest, decision: Decision): Promise<Reply> {
+  await resumeDecisionWorkflow(deps, decision);
+  return answerSettled(request.pageContext, routes.signLink(request.token), {
+    isRepeat: parseAction(request) === "sign",
+    form: defineSignForm(deps, request, decision).parse(request.form),
+    answered: decision.approval,
+  });
+}
+
+async function showSigned(
   deps: SignDeps,
-  { method, pageContext, token }: LinkRequest,
+  { pageContext }: LinkRequest,
   decision: Decision,
   { seasonName, certificateExpiresAt }: SigningContext,
 ): Promise<Reply> {
-  if (method === "POST") {
-    await resumeDecisionWorkflow(deps, decision);
-    return seeOther(routes.signLink(token));
-  }
-
   const { approval } = decision;
   const signerPasskeys = approval ? await deps.passkeys.listByPerson(approval.personId) : [];
   return htmlReply(pageContext, DecisionSignedPage, {
@@ -274,5 +281,6 @@ async function loadIssuedDecision(deps: SignDeps, decision: Decision, isMock: bo
 export const handler = page({
   name: "sign-decision",
   for: "link",
+  takesAnswers: true,
   run: inject(dependencies, signDecision),
 });

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { answerSettled, notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -24,7 +25,7 @@ import {
   parseBulkAction,
 } from "./bulk-action.rules.ts";
 import { listReassignableIds, remindOfOverdue } from "./holder-actions.ts";
-import { reassignReview, loadReassignmentChoices } from "./reassign-review.ts";
+import { loadReassignmentChoices, reassignReview, repeatsReassignment } from "./reassign-review.ts";
 import { reassignForm, type Reassignment, type SeatChoice } from "./reassign.rules.ts";
 import { buildOutcomeUrl, type RemindResult, sendReminders } from "./remind.ts";
 import { runAgain } from "./run-again.ts";
@@ -77,7 +78,10 @@ export async function handleBulkAction(deps: BulkActionDeps, request: Authorised
   if (values.length === 0) return seeOther(`${routes.desk()}?said=none`);
 
   const chosen = await loadSelection(deps, values, await loadJudge(deps, viewer));
-  if (chosen.length === 0) return seeOther(deskReturnUrl(findRemedyOrigin(pageContext), "changed"));
+  if (chosen.length === 0) {
+    const changedUrl = deskReturnUrl(findRemedyOrigin(pageContext), "changed");
+    return form.has("reason") ? notRecorded(pageContext, changedUrl) : seeOther(changedUrl);
+  }
 
   return serveBulkForm(deps, request, { values, chosen });
 }
@@ -109,12 +113,21 @@ async function serveBulkForm(
 
   const props = { chosen, choices, formInput: { act }, form: { ...parsed, errors: [] } };
   if (method === "GET") return htmlReply(pageContext, BulkActionPage, props);
+  const reassignedUrl = deskReturnUrl(findRemedyOrigin(pageContext), "reassigned");
+  if (act === "reassign" && (await isRepeatedForAll(deps, chosen, form))) return seeOther(reassignedUrl);
   if (!act) return htmlReply(pageContext, BulkActionPage, { ...props, isActMissing: true }, 422);
   // Eligible seats are loaded only once reassignment is chosen, so show the form again with them.
   if (choices && !form.has("to")) return htmlReply(pageContext, BulkActionPage, props);
+
   if (choices && !reassignment) return htmlReply(pageContext, BulkActionPage, { ...props, form: parsed }, 422);
 
   const { count, hasPostponed } = await applyToSelection(deps, selection, { act, reassignment, by: seat });
+  if (act === "reassign" && count === 0)
+    return answerSettled(pageContext, reassignedUrl, {
+      isRepeat: await isRepeatedForAll(deps, chosen, form),
+      form: parsed,
+    });
+
   const origin = findRemedyOrigin(pageContext) ?? "";
   // Of these actions, a dossier's page offers only running it again.
   if (isDossierPath(origin)) return seeOther(deskReturnUrl(origin, count > 0 ? "resumed" : "changed"));
@@ -122,6 +135,15 @@ async function serveBulkForm(
 
   const outcome = `said=several&done=${count}&left=${values.length - count}`;
   return seeOther(`${routes.desk()}?${outcome}${hasPostponed ? "&postponed=yes" : ""}`);
+}
+
+/** Whether the form has already moved every nomination that it could move. */
+async function isRepeatedForAll(deps: BulkActionDeps, chosen: readonly SelectedNomination[], form: URLSearchParams) {
+  const ids = chosen.filter((item) => canApplyBulkAction("reassign", item)).map(({ nomination }) => nomination.id);
+  const repeats = await mapInBatches(await deps.nominations.findMany(ids), (one) =>
+    repeatsReassignment(deps, one, form),
+  );
+  return repeats.length > 0 && repeats.every(Boolean);
 }
 
 async function loadSelection(

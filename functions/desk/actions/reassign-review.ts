@@ -10,6 +10,7 @@ import { sendDailyDigestToHolders, type DailyDigestDeps } from "#functions/work/
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
+import { Line } from "#schemas/primitives.ts";
 import type { Organisation, PersonRole, SeatHolder } from "#schemas/registry/registry.ts";
 import { isProvincial } from "#schemas/rules/provincial.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -105,4 +106,15 @@ function groupBySeat(holders: readonly SeatHolder[], organisations: readonly Org
   }
 
   return [...choices.values()];
+}
+
+/** Whether a posted form has the seat and the reason of the nomination's last reassignment. */
+export async function repeatsReassignment(
+  { nominations }: Pick<Deps, "nominations">,
+  { id, holder }: Nomination,
+  form: URLSearchParams,
+): Promise<boolean> {
+  if (holder === undefined || seatKey(holder) !== form.get("to")) return false;
+  const last = (await nominations.listEvents(id)).findLast(({ kind }) => kind === "reassigned");
+  return last?.facts["reason"] === Line.parse(form.get("reason") ?? "");
 }

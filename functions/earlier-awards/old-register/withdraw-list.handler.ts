@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findSuccessorSeat } from "#functions/nominations/eligibility/load-lineages.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { selectListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -44,7 +45,7 @@ export function withdrawList(deps: ListDeps, request: ListRequest): Promise<Repl
     const path = routes.oldAwardList(list.id);
     if (method === "POST" && (list.state !== "loaded" || form.has("continue"))) {
       await finishAwardList(deps, list.id, requestBudgetSeconds);
-      return seeOther(path);
+      return form.has("continue") ? seeOther(path) : compareWithRecorded(request, list);
     }
 
     const part = selectListPage(list.entries, request.query, rowsPerPart);
@@ -60,6 +61,15 @@ export function withdrawList(deps: ListDeps, request: ListRequest): Promise<Repl
         return path;
       },
     });
+  });
+}
+
+function compareWithRecorded({ pageContext, form: posted }: ListRequest, { id, withdrawn }: AwardList): Promise<Reply> {
+  const form = reasonForm(pageContext.language).parse(posted);
+  return answerSettled(pageContext, routes.oldAwardList(id), {
+    isRepeat: withdrawn !== undefined && withdrawn.reason === form.values?.reason,
+    form,
+    answered: withdrawn && { name: withdrawn.by.name, at: withdrawn.at },
   });
 }
 

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -45,7 +46,9 @@ export function collectListFiles(deps: ListFilesDeps, request: ListFilesRequest)
   return retryOnConflict(async () => {
     const { list } = await loadOwnPeopleList(deps, viewer, params.list);
     await discardUpload(deps, list.id, form);
-    if (!takesFiles(list) || form.has("late")) return seeOther(routes.peopleList(list.id));
+    const listPath = routes.peopleList(list.id);
+    if (form.has("late")) return seeOther(listPath);
+    if (!takesFiles(list)) return method === "POST" ? notRecorded(request.pageContext, listPath) : seeOther(listPath);
     if (method === "POST" && form.has("reuse")) return reusePaperInList(deps, form, list);
 
     const files = await deps.peopleLists.listFiles(list.id);

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
@@ -44,8 +45,9 @@ const timeBudgetSeconds = 12;
 export async function nominatePeople(deps: PageDeps, request: SignedInRequest<{ list: string }>): Promise<Reply> {
   const { pageContext, viewer, method, params, query } = request;
   const now = deps.clock.now();
-  if (method === "POST" && (await retryOnConflict(() => changeList(deps, request, now))))
-    return seeOther(pagePathname(pageContext));
+  const change = method === "POST" && (await retryOnConflict(() => changeList(deps, request, now)));
+  if (change === "too-late") return notRecorded(pageContext, pagePathname(pageContext));
+  if (change) return seeOther(pagePathname(pageContext));
 
   const { list, seat } = await loadOwnPeopleList(deps, viewer, params.list);
   const job = await loadListJob(deps, list);
@@ -103,11 +105,13 @@ async function changeList(
   deps: PageDeps,
   { viewer, params, form }: SignedInRequest<{ list: string }>,
   now: Instant,
-): Promise<boolean> {
+): Promise<"too-late" | boolean> {
   const own = await loadOwnPeopleList(deps, viewer, params.list);
   const { list } = own;
   if (form.get("action") === "discard") return discardList(deps, own, now);
-  if (form.get("action") === "cancel") return cancelSubmitAttempt(deps, list, now);
+  if (form.get("action") === "cancel")
+    return list.state === "submitted" ? "too-late" : cancelSubmitAttempt(deps, list, now);
+  if (list.state === "discarded") return "too-late";
 
   const job = await loadListJob(deps, list);
   if (list.state === "checked") return startDrafting(deps, list, job);

@@ -1,4 +1,5 @@
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled, notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { readConsent } from "#functions/platform/pure/consent.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
@@ -67,16 +68,32 @@ export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promis
     if (method === "GET" && query.has("file")) return openFile(deps, own, query.get("file") ?? "");
     if (method === "POST" && submission.state === "issuing") {
       await finishIssue(deps, submission, files, deadline);
-      return reloadPage(request);
+      return compareWithSettled(deps, request, submission);
     }
     if (method === "POST" && isBasicEdit(form)) return editUploads(deps, request, own);
     if (form.has("discard")) return discardSubmission(deps, request, own);
-    if (submission.state !== "drawn") return followSubmission(deps, request, own);
+    if (submission.state !== "drawn")
+      return form.has("how") ? compareWithSettled(deps, request, submission) : followSubmission(deps, request, own);
     return serveIssueForm(deps, request, { ...own, ...(await checkEarlierUploads(deps, own)) }, deadline);
   });
 }
 
 const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(pagePathname(pageContext));
+
+/** Answers a form for a paper that is already issued or discarded. A form without fields only finishes an issue. */
+function compareWithSettled(deps: IssueDeps, request: SenderRequest, submission: ProvinceSubmission): Promise<Reply> {
+  const { pageContext, form: posted } = request;
+  const path = pagePathname(pageContext);
+  const isDiscarded = submission.state === "replaced";
+  if (posted.has("discard")) return answerSettled(pageContext, path, { isRepeat: isDiscarded });
+  if (isBasicEdit(posted)) return notRecorded(pageContext, path);
+
+  const { number: _number, ...blankPaper } = submission;
+  const form = defineIssueForm(deps, request, posted.has("number") ? blankPaper : submission).parse(posted);
+  const { number, date = submission.date } = form.values ?? {};
+  const hasFiledNumber = !posted.has("number") || (number?.number === submission.number && date === submission.date);
+  return answerSettled(pageContext, path, { isRepeat: !isDiscarded && hasFiledNumber, form });
+}
 
 async function openFile(deps: IssueDeps, { submission, files }: SubmissionWithFiles, name: string): Promise<Reply> {
   if (name === "word") return downloadWordPaper(deps, submission);
@@ -103,13 +120,14 @@ async function editUploads(
 
   const editable = files.filter(({ slot }) => submission.state === "drawn" || slot === submissionSlots.answer);
   const edit = parseBasicEdit(form, editable);
+  if (!edit && parseBasicEdit(form, files)) return notRecorded(request.pageContext, pagePathname(request.pageContext));
   if (edit) await deps.submissions.save(submission, edit.changed);
   return reloadPage(request);
 }
 
 async function discardSubmission(deps: IssueDeps, request: SenderRequest, own: SubmissionWithFiles): Promise<Reply> {
   const { submission } = own;
-  if (submission.state !== "drawn") return reloadPage(request);
+  if (submission.state !== "drawn") return compareWithSettled(deps, request, submission);
 
   if (readConsent(request.form) === "missing") {
     const { shown } = await loadDrawn(deps, request, { ...own, ...(await checkEarlierUploads(deps, own)) });

@@ -1,6 +1,7 @@
 import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { maxSubmissionEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
@@ -33,7 +34,7 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
   const props = { ...overview, backUrl };
 
   const group = chooseGroup(overview.groups, request);
-  if (!group && request.method === "POST") return seeOther(pagePathname(pageContext));
+  if (!group && request.method === "POST") return notRecorded(pageContext, pagePathname(pageContext));
   if (!group) return htmlReply(pageContext, SubmissionsPage, props);
 
   const { alliance, season, kind, awaiting } = group;

@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
@@ -52,15 +53,25 @@ export async function answerForOffice(
 
   if (method === "POST" && consultation.answer) {
     const tooLate = !repeatsAnswer(definition.parse(request.form).values, question);
-    return htmlReply(pageContext, AnswerForOfficePage, { ...pageProps, form: definition.blank(), tooLate });
+    return htmlReply(
+      pageContext,
+      AnswerForOfficePage,
+      { ...pageProps, form: definition.blank(), tooLate },
+      tooLate ? 409 : 200,
+    );
   }
 
   return serveForm(request, {
     form: definition,
     render: (form) => AnswerForOfficePage({ ...pageProps, form }),
-    save: async (values) => {
+    save: async (values, form) => {
       await recordAnswer(deps, question, values);
-      return pagePathname(pageContext);
+
+      // Another answer may have come first.
+      const path = pagePathname(pageContext);
+      return repeatsAnswer(values, await loadOfficeQuestion(deps, resolved.link))
+        ? path
+        : notRecorded(pageContext, path, { form });
     },
   });
 }

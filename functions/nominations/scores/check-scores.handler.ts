@@ -44,13 +44,10 @@ export async function checkScores(deps: DepsFrom<typeof dependencies>, request: 
     const nomination = await deps.nominations.find(link.subjectId);
     const sheet = nomination?.scoreSheet;
 
-    if (sheet && isForCurrentVersion(link, nomination) && sumScoreColumn(sheet.lines, "checked") !== undefined)
-      return htmlReply(pageContext, ScoresCheckedPage, {
-        nomination,
-        sheet,
-        tooLate: method === "POST" && !repeatsCheck(form, sheet),
-      });
-
+    if (sheet && isForCurrentVersion(link, nomination) && sumScoreColumn(sheet.lines, "checked") !== undefined) {
+      const tooLate = method === "POST" && !repeatsCheck(form, sheet);
+      return htmlReply(pageContext, ScoresCheckedPage, { nomination, sheet, tooLate }, tooLate ? 409 : 200);
+    }
     if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
     if (!sheet || !isForCurrentVersion(link, nomination)) return showDeadLink(deps, pageContext, "new-version");
     if (nomination.state !== "in-stage") return showDeadLink(deps, pageContext, "superseded");

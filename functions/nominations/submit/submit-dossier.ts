@@ -1,6 +1,7 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { reportFailure } from "#functions/platform/report-failure.ts";
+import { invalidateRequestCache } from "#functions/platform/request-cache.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -83,11 +84,23 @@ type Uploads = { readonly files: readonly DossierFile[]; readonly pending: reado
  * Idempotent: a repeat retries only the workflow and emails.
  */
 export async function submitDossier(deps: SubmitDossierDeps, input: SubmitInput): Promise<SubmitResult> {
-  const result = await checkAndSave(deps, input);
+  const saved = await checkAndSave(deps, input);
+  const result = saved.outcome === "changed-meanwhile" ? await recogniseRepeat(deps, input, saved) : saved;
   if (result.outcome === "submitted" || result.outcome === "already") {
     await followUpSubmission(deps, result.nomination, result.written);
   }
   return result;
+}
+
+/** The change may be the submission itself, by the other request of a double click. */
+async function recogniseRepeat(
+  { nominations }: SubmitDossierDeps,
+  input: SubmitInput,
+  changed: SaveResult,
+): Promise<SaveResult> {
+  invalidateRequestCache();
+  const nomination = await nominations.find(input.nominationId);
+  return nomination?.state === "in-stage" ? { outcome: "already", nomination } : changed;
 }
 
 async function checkAndSave(deps: SubmitDossierDeps, input: SubmitInput): Promise<SaveResult> {

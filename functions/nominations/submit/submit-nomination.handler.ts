@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -52,8 +53,8 @@ export async function submitNomination(
     return isEditable(nomination) ? showSummary(deps, request, nomination) : seeOther(nominationUrl);
   }
   if (request.form.get("action") === "cancel") {
-    await cancelSubmitAttempt(deps, nomination.id, seat);
-    return seeOther(nominationUrl);
+    const hasLeft = !(await cancelSubmitAttempt(deps, nomination.id, seat));
+    return hasLeft ? notRecorded(request.pageContext, nominationUrl) : seeOther(nominationUrl);
   }
   return submit(deps, request, nomination);
 }
@@ -75,6 +76,7 @@ async function submit(
     case "already":
       return seeOther(`${nominationUrl}?said=submitted`);
     case "closed":
+      return notRecorded(request.pageContext, nominationUrl, { form: replyForm(request.language).parse(request.form) });
     case "waiting":
       return seeOther(nominationUrl);
     case "changed-meanwhile":

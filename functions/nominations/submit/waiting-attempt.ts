@@ -17,15 +17,17 @@ export const buildStop = (
   events: [{ kind: "submit-stopped", at, actor, facts: {} }],
 });
 
+/** Returns false if the dossier has been submitted. */
 export async function cancelSubmitAttempt(
   deps: Pick<Deps, "clock" | "nominations">,
   id: Id,
   seat: SubmitAttempt["seat"],
-): Promise<void> {
-  await changeDraft(deps, id, (nomination) => {
+): Promise<boolean> {
+  const { outcome } = await changeDraft(deps, id, (nomination) => {
     const { press } = nomination;
     return Promise.resolve(
       press && isWaiting(press) ? buildStop(nomination, press, actorFromSeat(seat), deps.clock.now()) : undefined,
     );
   });
+  return outcome !== "not-editable";
 }

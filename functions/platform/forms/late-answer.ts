@@ -14,17 +14,21 @@ export type LateAnswer = {
   readonly form?: Pick<FormState, "fields" | "input"> | undefined;
   /** Whose answer stands. Never the author of a ballot, a written opinion, a council's request or an objection. */
   readonly answered?: { readonly name: string; readonly at: Instant } | undefined;
+  /** Replaces the general words, if nobody has answered. */
+  readonly why?: string | undefined;
 };
 
 /** Answers a POST that changed nothing with 409, its typed text, and a button to `href`, which shows what stands. */
 export function notRecorded(
   pageContext: PageContext,
   href: string,
-  { form, answered }: LateAnswer = {},
+  { form, answered, why }: LateAnswer = {},
 ): Promise<Reply> {
   const { language } = pageContext;
   const messages = formMessages[language].notRecorded;
-  const lead = answered ? messages.answered(answered.name, formatDateTime(answered.at, language)) : messages.changed;
+  const lead = answered
+    ? messages.answered(answered.name, formatDateTime(answered.at, language))
+    : (why ?? messages.changed);
   const back = { href: keepListFilter(withoutNotice(href), pageContext), label: messages.open };
   return htmlReply(pageContext, UnsavedInputPage, { form, lead, back }, 409);
 }

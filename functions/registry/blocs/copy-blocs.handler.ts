@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
@@ -15,7 +16,7 @@ const dependencies = [providers.clock, providers.registry];
 /** Copies the previous year's blocs to a year that has none. */
 export function copyBlocs(
   deps: DepsFrom<typeof dependencies>,
-  { viewer, query, form }: SignedInRequest,
+  { pageContext, viewer, query, form }: SignedInRequest,
 ): Promise<Reply> {
   const { registry, clock } = deps;
   return retryOnConflict(async () => {
@@ -27,13 +28,17 @@ export function copyBlocs(
       registry.listClusters(target.year, alliance.id),
       registry.listClusters(target.year - 1, alliance.id),
     ]);
-    if (blocs.length > 0) return seeOther(blocsPath(target));
+
     const units = await registry.findOrganisations(previous.flatMap(({ members }) => members));
     const activeIds = new Set(units.filter((unit) => isInForce(unit, toLocalDate(clock.now()))).map(({ id }) => id));
     const copies = previous.flatMap((bloc) => copyBloc(bloc, target.year, activeIds) ?? []);
+    if (blocs.length > 0 || copies.length === 0) {
+      const isRepeat = copies.length > 0 && copies.every(({ name }) => blocs.some((bloc) => bloc.name === name));
+      return answerSettled(pageContext, blocsPath(target), { isRepeat });
+    }
     if (copies.length > blocLimits.maxPerYear)
       throw new InvalidInput(`A year has at most ${blocLimits.maxPerYear} blocs`);
-    if (copies.length > 0) await saveBlocs(deps, seat, { ...target, blocs }, copies);
+    await saveBlocs(deps, seat, { ...target, blocs }, copies);
     return seeOther(blocsPath(target));
   });
 }

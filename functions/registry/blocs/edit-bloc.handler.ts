@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -55,7 +56,7 @@ async function serveBloc(deps: EditDeps, request: BlocRequest): Promise<Reply> {
 
   const blocYear = await loadBlocYear(deps, alliance.id, parseBlocYear(params.year));
   const before = blocYear.blocs.find(({ id }) => id === params.bloc);
-  if (!before && params.bloc !== "new") return redirectIfDissolved(deps, blocYear, params.bloc);
+  if (!before && params.bloc !== "new") return answerForDissolved(deps, request, blocYear);
 
   const members = await loadMembers(deps, before);
   const added = await findTypedUnits(deps, alliance, method === "POST" ? form.get("added") : "");
@@ -72,11 +73,18 @@ async function serveBloc(deps: EditDeps, request: BlocRequest): Promise<Reply> {
 }
 
 /** The form that dissolved a bloc may arrive twice. Any other unknown bloc is not found. */
-async function redirectIfDissolved({ registry }: EditDeps, blocYear: BlocYear, blocId: string): Promise<Reply> {
+async function answerForDissolved(
+  { registry }: EditDeps,
+  { pageContext, method, form, params }: BlocRequest,
+  blocYear: BlocYear,
+): Promise<Reply> {
   const { allianceId, year } = blocYear;
-  const bloc = await registry.findCluster(blocId, year);
-  if (bloc?.dissolved && bloc.allianceId === allianceId) return seeOther(blocsPath(blocYear));
-  throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
+  const bloc = await registry.findCluster(params.bloc, year);
+  if (!bloc?.dissolved || bloc.allianceId !== allianceId)
+    throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
+
+  const isEdit = method === "POST" && !form.has("dissolve");
+  return isEdit ? notRecorded(pageContext, blocsPath(blocYear)) : seeOther(blocsPath(blocYear));
 }
 
 async function loadMembers({ registry }: EditDeps, bloc: Cluster | undefined): Promise<Organisation[]> {

@@ -8,6 +8,7 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { RegistryImport, StaffImport } from "#schemas/registry/registry-sheet.ts";
+import { answerLoggedAct } from "../answer-logged-act.ts";
 import { hasNominationsInProgress, managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
 import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./preview/commit-form.rules.ts";
@@ -51,7 +52,10 @@ export async function commitSheet(deps: CommitDeps, request: CommitRequest): Pro
   if ("staff" in sheet) return commitStaff(deps, request, sheet);
 
   const lines = await deps.registrySheets.listLines(sheet, request.query.get("after") ?? undefined);
-  if (sheet.state === "counted") return continueWriting(deps, request, { sheet, lines });
+  if (sheet.state === "counted")
+    return request.form.has("reason")
+      ? compareWithLog(deps, request, sheet)
+      : continueWriting(deps, request, { sheet, lines });
   return servePreview(deps, request, { sheet, lines });
 }
 
@@ -87,8 +91,15 @@ function servePreview(deps: CommitDeps, request: CommitRequest, { sheet, lines }
     save: async ({ reason }) => {
       const outcome = await commitUnlessStale(deps, sheet, viewer, reason);
       if (outcome === "stale") return htmlReply(pageContext, CommitSheetPage, { sheet, lines, stale: true }, 409);
-      return path;
+      return outcome === "already" ? compareWithLog(deps, request, sheet) : path;
     },
+  });
+}
+
+function compareWithLog(deps: CommitDeps, { pageContext, form, path }: CommitRequest, { id }: RegistryImport) {
+  return answerLoggedAct(deps, pageContext, path, {
+    form: commitSheetForm(pageContext.language).parse(form),
+    isAbout: ({ kind, facts }) => kind === "listed" && facts["sheet"] === id,
   });
 }
 
@@ -97,7 +108,7 @@ async function commitUnlessStale(
   sheet: RegistryImport,
   viewer: SignedInRequest["viewer"],
   reason: string,
-): Promise<"committed" | "stale"> {
+): Promise<"already" | "committed" | "stale"> {
   const { registrySheets } = deps;
   try {
     if (await hasBlocVotedSince(deps, sheet)) throw new IllegalMove(`A bloc of import ${sheet.id} has begun to vote`);
@@ -111,7 +122,7 @@ async function commitUnlessStale(
     if (!(error instanceof StaleWrite || error instanceof IllegalMove)) throw error;
     // After a double click, the first request has already committed it.
     const current = await registrySheets.find(sheet.id);
-    return current?.state === "counted" ? "committed" : "stale";
+    return current?.state === "counted" ? "already" : "stale";
   }
 }
 

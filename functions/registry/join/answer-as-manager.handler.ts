@@ -36,5 +36,6 @@ export async function answerJoinRequestAsManager(
 export const handler = page({
   name: "answer-as-manager",
   for: audiences.provinceManagers,
+  takesAnswers: true,
   run: inject(dependencies, answerJoinRequestAsManager),
 });

@@ -48,5 +48,6 @@ export async function answerJoinRequestByLink(
 export const handler = page({
   name: "answer-join-request-by-link",
   for: "link",
+  takesAnswers: true,
   run: inject(dependencies, answerJoinRequestByLink),
 });

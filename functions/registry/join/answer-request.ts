@@ -1,4 +1,6 @@
+import { mergeEdits } from "#functions/platform/forms/concurrent-edit.rules.ts";
 import { toFormInput, withErrors, withoutConsent } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { InvalidInput, NotFound } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { tryWrite } from "#functions/platform/try-write.ts";
@@ -41,7 +43,35 @@ export async function answerJoinRequest(
   if (canAnswer) return serveOpenRequest(deps, request, view, manager);
 
   const { pageContext, method } = request;
-  return method === "POST" ? seeOther(pageContext.path) : htmlReply(pageContext, JoinRequestOutcomePage, view);
+  return method === "POST" ? compareWithRecorded(request, unit) : htmlReply(pageContext, JoinRequestOutcomePage, view);
+}
+
+function compareWithRecorded(request: AnswerRequest, unit: Organisation): Promise<Reply> {
+  const { pageContext } = request;
+  const { confirmation, refusal } = parseForms(request, unit);
+  const answer = unit.joining?.answer;
+  const repeatsRefusal = answer?.given === "refused" && answer.reason === refusal?.values?.reason;
+  const repeatsConfirmation = request.form.get("answer") === "confirmed" && isConfirmedAs(unit, request);
+
+  return answerSettled(pageContext, pageContext.path, {
+    isRepeat: repeatsRefusal || repeatsConfirmation,
+    form: confirmation ?? refusal,
+    answered: answer && { name: answer.by.name, at: answer.at },
+  });
+}
+
+/** Whether the request was confirmed, and the unit has every detail that the posted form corrects. */
+function isConfirmedAs(unit: Organisation, { pageContext, form }: AnswerRequest): boolean {
+  const answer = unit.joining?.answer;
+  if (answer?.given !== "confirmed") return false;
+  // An admission to a registered unit keeps none of the form's details.
+  if (answer.knownAs !== undefined) return form.get("identity") !== "distinct";
+
+  const definition = confirmJoinForm(pageContext.language);
+  const stored = definition.edit(pickDetails(unit));
+  const { input } = mergeEdits(stored, form, stored.input);
+  const posted = Object.fromEntries(Object.keys(pickDetails(unit)).map((name) => [name, input.getAll(name)]));
+  return definition.edit(posted).version === stored.version;
 }
 
 async function serveOpenRequest(
@@ -65,13 +95,13 @@ async function serveOpenRequest(
   const problem = details && findConfirmationProblem(details, match, hasChanged);
   if (problem) return showProblem(request, pageProps, problem);
 
-  // If another manager answered concurrently, the redirect shows the recorded answer.
-  if (refusal) await tryWrite(refuseRequest(deps, view, refusal.reason, manager));
-  if (details) {
-    const duplicate = isDeclaredDistinct(details, match) ? undefined : match.duplicate;
-    await tryWrite(confirmRequest(deps, view, details, { manager, duplicate, officers: match.officers }));
-  }
-  return seeOther(pageContext.path);
+  const duplicate = details && isDeclaredDistinct(details, match) ? undefined : match.duplicate;
+  const answering = details
+    ? confirmRequest(deps, view, details, { manager, duplicate, officers: match.officers })
+    : refusal && refuseRequest(deps, view, refusal.reason, manager);
+  if (answering && (await tryWrite(answering))) return seeOther(pageContext.path);
+
+  return compareWithRecorded(request, (await deps.registry.findOrganisation(unit.id)) ?? unit);
 }
 
 /** Parses whichever of the page's two forms was posted. */

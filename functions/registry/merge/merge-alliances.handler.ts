@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { type FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
@@ -13,6 +14,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isPendingMerger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { answerLoggedAct } from "../answer-logged-act.ts";
 import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { findLastActivityDay, previewMergeEffects } from "./merge-effects.ts";
 import { mergeMessages } from "./merge.messages.ts";
@@ -47,8 +49,9 @@ export async function mergeAlliances(deps: MergeDeps, request: AuthorisedRequest
   const definition = mergeForm(pageContext.language, alliances, today);
 
   const step = method === "POST" ? form.getAll("step").join() : "";
-  const isResubmitted = step === "merge" && alliances.some((alliance) => isResultOf(alliance, definition.parse(form)));
-  if (isResubmitted) return seeOther(routes.registryLog());
+  const parsed = definition.parse(form);
+  const merged = step === "merge" ? alliances.find((alliance) => isResultOf(alliance, parsed)) : undefined;
+  if (merged) return compareWithLog(deps, request, parsed, merged);
 
   const pageProps = {
     unmergeable: listUnmergeable(alliances, today),
@@ -105,8 +108,11 @@ async function confirmMerger(
 
   const needsApproval = effects.seats.some(({ role }) => role === "cluster-voter");
   if (!needsApproval) {
-    await saveMerger(deps, successor, { actor: actorFromSeat(seat), facts: mergerLogFacts(merges, reason) });
-    return seeOther(routes.registryLog());
+    const isSaved = await saveMerger(deps, successor, {
+      actor: actorFromSeat(seat),
+      facts: mergerLogFacts(merges, reason),
+    });
+    return isSaved ? seeOther(routes.registryLog()) : compareWithLog(deps, request, preview.form, successor);
   }
 
   const proposed = await proposeMerger(deps, request, { merges, reason, formVersion: form.get("shown") ?? "" });
@@ -114,22 +120,34 @@ async function confirmMerger(
   return htmlReply(pageContext, PreviewMergePage, { ...preview, noApprover: true }, 409);
 }
 
-/** Stores a merger, treating a resubmitted form as success. */
+/** Returns false if one of the alliances has merged or ended meanwhile. */
 async function saveMerger(
   { registry }: Pick<Deps, "registry">,
   successor: Organisation,
   audit: Parameters<Deps["registry"]["mergeAlliances"]>[1],
-): Promise<void> {
+): Promise<boolean> {
   try {
     await registry.mergeAlliances(successor, audit);
+    return true;
   } catch (error) {
-    if (!(error instanceof IllegalMove)) throw error;
-    // The id holds only the province and the day, so another merger may have it.
-    const stored = await registry.findOrganisation(successor.id);
-    const isResubmission =
-      stored?.name === successor.name && stored.predecessors.join() === successor.predecessors.join();
-    if (!isResubmission) throw error;
+    if (error instanceof IllegalMove) return false;
+    throw error;
   }
+}
+
+async function compareWithLog(
+  deps: MergeDeps,
+  { pageContext }: AuthorisedRequest,
+  form: FormState,
+  { id, name, predecessors }: Organisation,
+): Promise<Reply> {
+  // The id holds only the province and the day, so another merger may have it.
+  const stored = await deps.registry.findOrganisation(id);
+  return answerLoggedAct(deps, pageContext, routes.registryLog(), {
+    form,
+    isAbout: ({ kind, facts }) => kind === "merged" && facts["organisation"] === id,
+    isSame: () => stored?.name === name && stored.predecessors.join() === predecessors.join(),
+  });
 }
 
 export const handler = page({

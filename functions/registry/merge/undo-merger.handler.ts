@@ -4,7 +4,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { IllegalMove, NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
-import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
@@ -12,6 +12,7 @@ import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isPendingMerger, type Merger, mergerLogFacts } from "#schemas/rules/registry/merger.rules.ts";
 import { toLocalDate, isInForce } from "#schemas/values/dates.ts";
+import { answerLoggedAct } from "../answer-logged-act.ts";
 import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { undoMergerForm } from "./merge.rules.ts";
 import { proposeMerger } from "./propose-merger.ts";
@@ -36,7 +37,7 @@ export async function undoMerger(deps: UndoDeps, request: AuthorisedRequest<{ al
   const { pageContext, viewer, seat, method, params, form } = request;
   const today = toLocalDate(deps.clock.now());
   const successor = await deps.registry.findOrganisation(params.alliance);
-  if (method === "POST" && successor && isCancelled(successor)) return seeOther(routes.registryLog());
+  if (method === "POST" && successor && isCancelled(successor)) return compareWithLog(deps, request, successor);
   if (!successor || !isPendingMerger(successor, today))
     throw new NotFound("No pending merger was found for the alliance");
 
@@ -49,14 +50,25 @@ export async function undoMerger(deps: UndoDeps, request: AuthorisedRequest<{ al
     render: (state) => UndoMergerPage({ ...pageProps, form: state }),
     save: async ({ reason }, posted) => {
       if (!needsApproval) {
-        await cancelMerger(deps, merges, reason, seat);
-        return routes.registryLog();
+        const isCancelledNow = await cancelMerger(deps, merges, reason, seat);
+        return isCancelledNow ? routes.registryLog() : compareWithLog(deps, request, successor);
       }
 
       const proposed = await proposeMerger(deps, request, { merges, reason, formVersion });
       if (proposed.outcome === "proposed") return proposedPath(viewer, proposed.proposal);
       return htmlReply(pageContext, UndoMergerPage, { ...pageProps, form: posted, noApprover: true }, 409);
     },
+  });
+}
+
+function compareWithLog(
+  deps: UndoDeps,
+  { pageContext, form }: AuthorisedRequest,
+  { id }: Organisation,
+): Promise<Reply> {
+  return answerLoggedAct(deps, pageContext, routes.registryLog(), {
+    form: undoMergerForm(pageContext.language).parse(form),
+    isAbout: ({ kind, facts }) => kind === "unmerged" && facts["organisation"] === id,
   });
 }
 
@@ -77,13 +89,20 @@ async function loadCancellation({ registry, seatChanges }: UndoDeps, successor: 
   };
 }
 
-async function cancelMerger({ registry }: UndoDeps, merges: Merger, reason: string, seat: PersonRole): Promise<void> {
+async function cancelMerger(
+  { registry }: UndoDeps,
+  merges: Merger,
+  reason: string,
+  seat: PersonRole,
+): Promise<boolean> {
   const audit = { actor: actorFromSeat(seat), facts: mergerLogFacts(merges, reason) };
   try {
     await registry.cancelMerger(merges.heir.id, audit);
+    return true;
   } catch (error) {
     // A concurrent request cancelled it first.
-    if (!(error instanceof IllegalMove)) throw error;
+    if (error instanceof IllegalMove) return false;
+    throw error;
   }
 }
 

@@ -2,10 +2,12 @@ import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import { IllegalMove, InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { invalidateRequestCache } from "#functions/platform/request-cache.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import type { Link } from "#schemas/auth/link.ts";
@@ -49,12 +51,19 @@ export async function answerProposal(deps: ProposalAnswerDeps, request: LinkRequ
 
   if (method === "GET") return htmlReply(pageContext, ProposalPage, { proposal, ...facts, state });
   // An ended link only shows the answer. The sweep finishes an interrupted change of address.
-  if (isEnded) return seeOther(pageContext.path);
+  if (isEnded) return compareWithRecorded(request, proposal);
 
   // A repeated POST completes any follow-up that failed after the answer was stored.
   await notifyOfResult(deps, proposal);
   await followUpOnProposal(deps, proposal, from);
-  return seeOther(pageContext.path);
+  return compareWithRecorded(request, proposal);
+}
+
+function compareWithRecorded({ form, pageContext }: LinkRequest, { answer }: Proposal): Promise<Reply> {
+  return answerSettled(pageContext, pageContext.path, {
+    isRepeat: answer?.given === form.get("answer"),
+    answered: answer && { name: answer.by.name, at: answer.at },
+  });
 }
 
 /** Whether the link's recipient agreed to her present address with it. Its page then holds nothing that she had not seen. */
@@ -89,9 +98,10 @@ async function loadLinkedProposal(deps: ProposalAnswerDeps, token: string) {
 
 async function serveWaitingProposal(
   deps: ProposalAnswerDeps,
-  { pageContext, method, form, token, query }: LinkRequest,
+  request: LinkRequest,
   linked: LinkedProposal,
 ): Promise<Reply> {
+  const { pageContext, method, form, token, query } = request;
   const { link, proposal, state, facts } = linked;
   const resolved = await resolveLink(deps, token, "seat");
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
@@ -126,17 +136,19 @@ async function serveWaitingProposal(
   if (needsPasskey && !(await deps.passkeys.verify(link.personId, form.getAll("proof").join(), challenge)))
     return showProposal(409, { passkeyFailed: true });
 
-  await recordAnswer(deps, linked, verdict, approver.person);
-  return seeOther(pageContext.path);
+  if (await recordAnswer(deps, linked, verdict, approver.person)) return seeOther(pageContext.path);
+
+  invalidateRequestCache();
+  return compareWithRecorded(request, (await deps.seatChanges.find(proposal.id)) ?? proposal);
 }
 
-/** Does nothing if another approver answered concurrently. */
+/** Returns false if the proposal was answered or overtaken meanwhile. */
 async function recordAnswer(
   deps: ProposalAnswerDeps,
   { link, proposal, from, holding, facts }: LinkedProposal,
   verdict: Verdict,
   approver: Person,
-): Promise<void> {
+): Promise<boolean> {
   const answer = { given: verdict, by: toPersonRef(approver), at: deps.clock.now() };
   const answered = { ...proposal, answer };
 
@@ -144,12 +156,13 @@ async function recordAnswer(
     if (verdict === "agreed") await applyProposal(deps, answered, link, holding);
     else await declineProposal(deps, { proposal: answered, ...facts }, { link, person: approver }, from);
   } catch (error) {
-    if (error instanceof StaleWrite || error instanceof IllegalMove) return;
+    if (error instanceof StaleWrite || error instanceof IllegalMove) return false;
     throw error;
   }
 
   await notifyOfResult(deps, answered);
   await followUpOnProposal(deps, answered, from);
+  return true;
 }
 
 /** What the emails about a proposal say of it. */
@@ -184,6 +197,7 @@ const toPersonRef = ({ id, name }: Person) => ({ personId: id, name });
 export const handler = page({
   name: "answer-proposal",
   for: "link",
+  takesAnswers: true,
   run: inject(
     [
       providers.ballotBoxes,

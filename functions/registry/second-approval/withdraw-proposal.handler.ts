@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
@@ -51,15 +52,20 @@ export function withdrawProposal(
     ]);
     const at = clock.now();
 
-    const isAlreadyDecided = proposal.answer && state !== "withdrawn";
-    if (method === "GET" || isAlreadyDecided) {
+    const { answer } = proposal;
+    if (method === "POST" && answer && answer.given !== "withdrawn") {
+      const answered = { name: answer.by.name, at: answer.at };
+      return notRecorded(pageContext, routes.registryProposal(proposal.id), { answered });
+    }
+
+    if (method === "GET") {
       const facts = { organisation: organisation?.name ?? "", fromName: from?.name, today: toLocalDate(at) };
-      const status = method === "GET" ? 200 : 409;
+
       // A refusal's approvers depend on its dossier, whose page names them.
       const asked = state === "waiting" && !proposal.refuses ? await findSecondApprovers(deps, proposal) : [];
       const approvers = asked.map(({ person }) => person.name);
       const pageProps = { proposal, state, ...facts, approvers, ...(await loadRelated(deps, viewer, proposal)) };
-      return htmlReply(pageContext, ProposalPage, { ...pageProps, isOwn: true }, status);
+      return htmlReply(pageContext, ProposalPage, { ...pageProps, isOwn: true });
     }
 
     const by = { personId: viewer.person.id, name: viewer.person.name };

@@ -1,11 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { tryWrite } from "#functions/platform/try-write.ts";
+import { conflictIfOvertaken, retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
@@ -15,6 +16,8 @@ import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { VoteRegulation } from "#schemas/votes/vote-regulation.ts";
+import { answerLoggedAct } from "../answer-logged-act.ts";
+import { regulationMessages } from "./regulate.messages.ts";
 import { withdrawalForm } from "./regulation-form.rules.ts";
 import { regulationWithdrawnMail } from "./regulation.mails.ts";
 import { canWithdrawRegulation, regulationLogFacts } from "./regulation.rules.ts";
@@ -32,11 +35,14 @@ const withdrawnPath = `${routes.registry()}?said=withdrawn`;
  * Shows a manually entered regulation and withdraws it before it takes effect, whether or not it was approved.
  * Withdrawal keeps the current rules, so it needs no second approval; the proposer and the approver are notified.
  */
-export async function withdrawRegulation(deps: WithdrawDeps, request: WithdrawRequest): Promise<Reply> {
+export function withdrawRegulation(deps: WithdrawDeps, request: WithdrawRequest): Promise<Reply> {
+  return retryOnConflict(() => serveWithdrawal(deps, request));
+}
+
+async function serveWithdrawal(deps: WithdrawDeps, request: WithdrawRequest): Promise<Reply> {
   const { pageContext, method, params, form } = request;
   const found = await findRegulation(deps, params.regulation);
-  // The form was resubmitted and the regulation is already withdrawn.
-  if (!found && method === "POST") return seeOther(withdrawnPath);
+  if (!found && method === "POST") return compareWithLog(deps, request);
   if (!found) throw new NotFound("The URL names no entered regulation");
 
   const { regulation, proposal } = found;
@@ -44,7 +50,10 @@ export async function withdrawRegulation(deps: WithdrawDeps, request: WithdrawRe
   const inForce = isApproved && !canWithdrawRegulation(regulation, toLocalDate(deps.clock.now()));
   const definition = withdrawalForm(pageContext.language);
   const pageProps = { regulation, proposal, inForce, form: definition.blank({ reason: form.get("reason") ?? "" }) };
-  if (inForce && method === "POST") return htmlReply(pageContext, WithdrawRegulationPage, pageProps, 409);
+  if (inForce && method === "POST") {
+    const why = `${regulationMessages[pageContext.language].withdraw.inForce}.`;
+    return notRecorded(pageContext, pageContext.path, { form: definition.parse(form), why });
+  }
 
   return serveForm(request, {
     form: definition,
@@ -60,6 +69,17 @@ export async function withdrawRegulation(deps: WithdrawDeps, request: WithdrawRe
   });
 }
 
+/** The regulation is already withdrawn, or its proposal was refused. */
+async function compareWithLog(deps: WithdrawDeps, { pageContext, params, form }: WithdrawRequest): Promise<Reply> {
+  const proposed = (await deps.seatChanges.find(params.regulation))?.regulates;
+  const summary = proposed && regulationLogFacts(proposed).regulates;
+  return answerLoggedAct(deps, pageContext, withdrawnPath, {
+    form: withdrawalForm(pageContext.language).parse(form),
+    isAbout: ({ kind, facts }) =>
+      kind === "withdrawn" && (proposed ? facts["regulates"] === summary : facts["regulation"] === params.regulation),
+  });
+}
+
 async function withdrawApproved(
   deps: WithdrawDeps,
   { viewer, seat }: WithdrawRequest,
@@ -69,7 +89,8 @@ async function withdrawApproved(
   const mails = await buildWithdrawalMails(deps, proposal, reason, viewer.person);
   const facts = { ...regulationLogFacts(regulation), reason };
 
-  await deps.registry.saveRegulation({ ...regulation, withdrawn: true }, { actor: actorFromSeat(seat), facts, mails });
+  const audit = { actor: actorFromSeat(seat), facts, mails };
+  await conflictIfOvertaken(deps.registry.saveRegulation({ ...regulation, withdrawn: true }, audit));
   await deps.mailer.send(...mails);
   return seeOther(withdrawnPath);
 }
@@ -87,10 +108,7 @@ async function withdrawProposed(
   const facts = { regulates: regulationLogFacts(regulation).regulates, reason };
   const event = { kind: "withdrawn", at, actor: actorFromSeat(seat), facts } as const;
 
-  const isSaved = await tryWrite(deps.seatChanges.save({ ...proposal, answer }, event, mails));
-  // The proposal was answered concurrently; the registry page shows the outcome.
-  if (!isSaved) return seeOther(`${routes.registry()}#regulations`);
-
+  await deps.seatChanges.save({ ...proposal, answer }, event, mails);
   await deps.mailer.send(...mails);
   return seeOther(withdrawnPath);
 }
@@ -106,15 +124,14 @@ async function buildWithdrawalMails(
   return recipients.map((recipient) => regulationWithdrawnMail({ proposal }, reason, recipient, withdrawnBy.name));
 }
 
-/** Finds an approved regulation by its own id, or an unapproved one by its proposal's id. */
+/** Finds a regulation by its own id or by its proposal's, which may have been approved since the page was opened. */
 async function findRegulation(
   { registry, seatChanges }: Pick<Deps, "registry" | "seatChanges">,
   requestedId: string,
 ): Promise<EnteredRegulation | undefined> {
-  const regulation = (await registry.listRegulations()).find(({ id }) => id === requestedId);
-  const proposal = regulation
-    ? await seatChanges.find(regulation.proposal ?? "")
-    : (await seatChanges.listPending()).find(({ id }) => id === requestedId);
+  const regulation = (await registry.listRegulations()).find((one) => [one.id, one.proposal].includes(requestedId));
+  const proposal = await seatChanges.find(regulation?.proposal ?? requestedId);
+  if (!regulation && proposal?.answer) return undefined;
   return proposal?.regulates && { regulation: regulation ?? proposal.regulates, proposal };
 }
 
@@ -133,5 +150,6 @@ async function findSessionsUsing(
 export const handler = page({
   name: "withdraw-regulation",
   for: audiences.desk,
+  takesAnswers: true,
   run: inject(dependencies, withdrawRegulation),
 });

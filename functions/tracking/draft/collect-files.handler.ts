@@ -6,6 +6,7 @@ import { discardUpload } from "#functions/nominations/documents/pending/pending-
 import { reusePaper } from "#functions/nominations/documents/reuse/reuse-paper.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { findOwnerSeat } from "#functions/platform/pure/permissions.ts";
@@ -39,7 +40,10 @@ export async function collectFiles(
   const { nomination, seat } = await loadNominationForAuthor(deps, request.viewer, request.params.id);
   await discardUpload(deps, nomination.id, request.form);
   if (request.form.has("late")) return seeOther(routes.nomination(nomination.id));
-  if (!isEditable(nomination)) return seeOther(`${routes.nomination(nomination.id)}?said=sealed`);
+  if (!isEditable(nomination)) {
+    const sealedPath = `${routes.nomination(nomination.id)}?said=sealed`;
+    return request.method === "POST" ? notRecorded(request.pageContext, sealedPath) : seeOther(sealedPath);
+  }
   if (request.method === "POST" && request.form.has("reuse")) return reusePaper(deps, request, nomination);
   return request.method === "POST" ? applyEdit(deps, request, nomination, seat) : showFiles(deps, request, nomination);
 }

@@ -172,11 +172,8 @@ async function serveUnusableLink(deps: BallotDeps, request: LinkRequest, link: U
 }
 
 /** The page's buttons resend the invitation to another open vote. */
-async function serveBallotState(
-  deps: BallotDeps,
-  { method, form, query }: LinkRequest,
-  link: LinkWithStatus,
-): Promise<Reply> {
+async function serveBallotState(deps: BallotDeps, request: LinkRequest, link: LinkWithStatus): Promise<Reply> {
+  const { method, form, query } = request;
   const { outcome, voter, pageContext } = link;
   const step = form.get("step") ?? "";
   if (method === "POST" && step === "invitation" && listsOtherVotes(link)) {
@@ -187,8 +184,10 @@ async function serveBallotState(
   const state = await loadBallotState(deps, link, query);
   if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
 
-  // A member who has voted may only have pressed twice, and must not read that her ballot does not count.
-  const isBallotLost = ballotSteps.includes(step) && outcome !== "already-cast";
+  // The counted ballot's seed has led to its receipt, so any other seed is a second ballot. Without a seed, a member who
+  // has voted may only have pressed twice, and must not read that her ballot does not count.
+  const isSecondBallot = step === "cast" && readSeed(request) !== undefined;
+  const isBallotLost = outcome === "already-cast" ? isSecondBallot : ballotSteps.includes(step);
   return htmlReply(pageContext, BallotStatePage, { ...state, refused: isBallotLost ? "ballot" : undefined }, 409);
 }
 

@@ -13,6 +13,7 @@ import {
   loadUploadStatus,
 } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { isFrozen } from "#functions/nominations/eligibility/freeze.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, InvalidInput, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
@@ -145,10 +146,12 @@ async function loadContext(deps: MeetingDeps, request: SignedInRequest<{ id: str
   return { request, meeting, season, bloc, files, mayConfirm };
 }
 
-async function editFiles(deps: MeetingDeps, { request, meeting, files }: Context): Promise<BlocMeeting> {
+async function editFiles(deps: MeetingDeps, { request, meeting, files }: Context): Promise<BlocMeeting | Reply> {
   await discardUpload(deps, meeting.id, request.form);
   const edit = parseBasicEdit(request.form, files);
-  return edit && meeting.state === "draft" ? deps.sessions.saveMeeting(meeting, { files: edit.changed }) : meeting;
+  if (!edit) return meeting;
+  if (meeting.state !== "draft") return notRecorded(request.pageContext, routes.meeting(meeting.id));
+  return deps.sessions.saveMeeting(meeting, { files: edit.changed });
 }
 
 /** Returns the record as saved, or the page that says why it was not. */

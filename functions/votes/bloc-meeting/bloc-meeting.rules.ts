@@ -197,6 +197,23 @@ export const toMeetingInput = ({ date, present, entries, conference, departure }
   ...Object.fromEntries(entries.map((entry) => [fieldName(entry), String(entry.rank ?? notProposed)])),
 });
 
+/** The fields of a record that was sent. Its nominees no longer wait, so `blocMeetingForm` would lack them. */
+export function sentMeetingForm(language: Language, { entries, conference }: BlocMeeting) {
+  const messages = blocMeetingMessages[language];
+  const text = (label: string) => field.line({ label, maxChars: 20 });
+  const options = conference?.alliances.map(({ id, name }) => ({ value: id, label: name }));
+  return defineForm<Fields>(language, {
+    date: field.date({ label: messages.date }),
+    ...(options
+      ? { attendees: field.checkboxes({ label: messages.attendees, options }) }
+      : { present: text(messages.present) }),
+    ...Object.fromEntries(entries.map((entry) => [fieldName(entry), text(entry.name)])),
+    ...(conference &&
+      Object.fromEntries(entries.map((entry) => [votesFieldName(entry), text(messages.votesFor(entry.name))]))),
+    departure: field.optional(field.prose({ label: messages.departure, maxChars: 1000 })),
+  });
+}
+
 /** Whether a draft still fits the members, the rule, the waiting nominations, the free places and the count. */
 export function isMeetingCurrent(
   { entries, members, date, conference, departure }: BlocMeeting,

@@ -1,5 +1,8 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { versionOf } from "#functions/platform/forms/concurrent-edit.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
+import { markOnRecord } from "#functions/platform/own-writes.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, htmlReply, seeOther } from "#functions/platform/reply.ts";
@@ -9,9 +12,16 @@ import { type SignedInRequest, page } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { competesIn } from "#schemas/rules/registry/cluster.rules.ts";
+import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import { findOrganiserSeat } from "../session/session-body.rules.ts";
-import { blocMeetingForm, listUnlistedIds, toMeetingInput, toMeetingResult } from "./bloc-meeting.rules.ts";
+import {
+  blocMeetingForm,
+  listUnlistedIds,
+  sentMeetingForm,
+  toMeetingInput,
+  toMeetingResult,
+} from "./bloc-meeting.rules.ts";
 import {
   type BlocInSeason,
   noConfirmerIn,
@@ -51,7 +61,8 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
       deps.sessions.findMeeting(id),
       hasConfirmer(deps, bloc, authorIds),
     ]);
-    if (draft && draft.state !== "draft") return seeOther(routes.meeting(id));
+    if (draft && draft.state !== "draft")
+      return request.method === "GET" ? seeOther(routes.meeting(id)) : compareWithSent(request, draft);
 
     const { ineligible, early, awaitingScore } = choices;
     const props = { season, bloc, draft, ineligible, early, awaitingScore };
@@ -64,7 +75,8 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
 
     return serveForm(request, {
       form: blocMeetingForm(pageContext.language, choices),
-      defaults: draft ? toMeetingInput(draft) : {},
+      // Without a draft too, because another tab may save the first one.
+      stored: draft ? toMeetingInput(draft) : {},
       show: async (form, status) => {
         const nominees = await loadNomineeConcerns(deps, choices.listed);
         return htmlReply(pageContext, RecordMeetingPage, { ...props, nominees, form }, status);
@@ -73,7 +85,7 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
         const ignored = await loadIgnoredNominees(deps, { season, bloc }, listUnlistedIds(request.form, choices));
         const blank = { id, seasonId: season.id, clusterId: bloc.id, state: "draft", version: 0 } as const;
         const result = toMeetingResult(values, choices);
-        await deps.sessions.saveMeeting({
+        const meeting = {
           ...(draft ?? blank),
           ...result,
           entries: [...keepMinutedRanks(draft, result), ...(await loadWithdrawnEntries(deps, draft, result.entries))],
@@ -81,10 +93,22 @@ export function recordMeeting(deps: DepsFrom<typeof dependencies>, request: Sign
           early: choices.early,
           cancelledBefore: choices.cancelledBefore,
           authorIds,
-        });
+        };
+        // A repeat must not raise the version, or the open page of the draft could no longer send it.
+        if (canonicalJson(meeting) === canonicalJson(draft)) markOnRecord();
+        else await deps.sessions.saveMeeting(meeting);
         return routes.meeting(id);
       },
     });
+  });
+}
+
+function compareWithSent({ form: posted, pageContext }: SignedInRequest, meeting: BlocMeeting): Promise<Reply> {
+  const form = sentMeetingForm(pageContext.language, meeting).edit(toMeetingInput(meeting));
+  return answerSettled(pageContext, routes.meeting(meeting.id), {
+    isRepeat: versionOf(form, posted) === form.version,
+    form: { ...form, input: posted },
+    answered: meeting.sent,
   });
 }
 
@@ -142,5 +166,6 @@ async function loadIgnoredNominees(
 export const handler = page({
   name: "record-meeting",
   for: audiences.meetingAuthors,
+  takesAnswers: true,
   run: inject(dependencies, recordMeeting),
 });

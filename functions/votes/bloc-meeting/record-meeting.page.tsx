@@ -1,6 +1,7 @@
 import { ListedConcerns, type NomineeConcerns } from "#functions/nominations/concerns/roster.page.tsx";
 import { AwaitingScoreNotice } from "#functions/nominations/scores/correction/correction-parts.page.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
+import { TooLateNotice } from "#functions/platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
@@ -32,11 +33,12 @@ type Props = {
 
 export function RecordMeetingPage(props: Props) {
   const { season, bloc, draft, ineligible, awaitingScore, early, nominees = [], form, obstacle } = props;
-  const { language } = usePageContext();
+  const { language, postedForm } = usePageContext();
   const messages = blocMeetingMessages[language];
   return (
     <Layout title={messages.record}>
       {form && <FormProblems form={form} />}
+      {!form && postedForm && <TooLateNotice />}
       <PageHead
         title={messages.record}
         caption={`${bloc.name} · ${season.name}`}
@@ -60,7 +62,7 @@ export function RecordMeetingPage(props: Props) {
       <ListedConcerns nominees={nominees} />
       <LeftOutList ineligible={ineligible} />
       {form && (
-        <ConfirmStep action={newMeetingPath(season, bloc)} submitLabel={messages.next}>
+        <ConfirmStep form={form} action={newMeetingPath(season, bloc)} submitLabel={messages.next}>
           <FormFields form={form} />
         </ConfirmStep>
       )}

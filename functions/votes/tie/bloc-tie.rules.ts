@@ -1,6 +1,6 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { type Fields, type Values, defineForm } from "#functions/platform/forms/form.rules.ts";
-import type { Id, Language } from "#schemas/primitives.ts";
+import { type Id, type Language, Prose } from "#schemas/primitives.ts";
 import type { ChairDecision } from "#schemas/votes/session-actions.ts";
 import type { CandidateResult, Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
@@ -80,4 +80,16 @@ export function toBlocTieDecision(
     runnersUp,
     reason: String(values["reason"]),
   };
+}
+
+/** Whether a form for a tie, a bloc's or any other, says what was decided. */
+export function repeatsTieDecision(form: URLSearchParams, session: Session, decided: ChairDecision): boolean {
+  const values = Object.fromEntries(form);
+  const tied = findFinalTie(session)?.tied ?? [];
+  const runnersUp = listGiven(values, tied, "merit");
+  const chosen = [...form.getAll("chosen"), ...listGiven(values, tied, "flag"), ...runnersUp];
+  const isSame = (one: readonly Id[], other: readonly Id[] = []) => one.toSorted().join() === other.toSorted().join();
+
+  const hasSameReason = Prose.parse(form.get("reason") ?? "") === decided.reason;
+  return hasSameReason && isSame(chosen, decided.chosen) && isSame(runnersUp, decided.runnersUp);
 }

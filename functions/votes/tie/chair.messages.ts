@@ -37,7 +37,6 @@ export const chairMessages = defineMessages({
     done: (name: string, at: string) => `${name} đã quyết định lúc ${at}.`,
     chosen: "Được chọn",
     next: "Kết quả đang được chuyển tới từng hồ sơ. Ông/bà không cần làm gì thêm.",
-    already: "Quyết định này đã được ghi trước đó và vẫn giữ nguyên; lần gửi này không thay đổi gì.",
     overTitle: "Việc này không còn chờ quyết định",
     over: "Thời hạn quyết định đã qua hoặc phiên đã kết thúc; lần này không có gì được ghi. Các hồ sơ xếp ngang nhau được giữ lại cho phiên sau.",
     errors: {
@@ -79,7 +78,6 @@ export const chairMessages = defineMessages({
     done: (name: string, at: string) => `${name} decided at ${at}.`,
     chosen: "Chosen",
     next: "The results are being applied to the nominations. You do not need to do anything else.",
-    already: "This decision was already recorded and remains in effect. Your answer changed nothing.",
     overTitle: "A decision is no longer needed",
     over: "The deadline has passed or the session has ended, so nothing was recorded. The tied nominations are kept for a later session.",
     errors: {

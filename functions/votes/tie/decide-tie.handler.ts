@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
@@ -18,8 +19,8 @@ import type { Session } from "#schemas/votes/session.ts";
 import { findFinalTie } from "../results/results.rules.ts";
 import { tryWakeSession } from "../session/manage/wake-session.ts";
 import { loadExcludedNominees } from "../session/session-nominations.ts";
-import { blocTieForm, listTiedGroups, toBlocTieDecision } from "./bloc-tie.rules.ts";
-import { awaitsTieBreak, tieBreakForm, type TieBreakOptions } from "./chair.rules.ts";
+import { blocTieForm, listTiedGroups, repeatsTieDecision, toBlocTieDecision } from "./bloc-tie.rules.ts";
+import { awaitsTieBreak, tieBreakForm, type TieBreakOptions, tieReasonField } from "./chair.rules.ts";
 import { DecideTiePage, TieDecidedPage } from "./decide-tie.page.tsx";
 import { loadTieOffice } from "./tie-breaker.ts";
 
@@ -49,8 +50,18 @@ export async function decideTie(deps: DepsFrom<typeof dependencies>, request: Li
   if (!session) throw new NotFound(`Session ${subjectId} was not found`);
   if (awaitsTieBreak(session)) return serveTieBreakForm(deps, request, session, resolved.link);
 
-  const isPost = request.method === "POST";
-  return htmlReply(pageContext, TieDecidedPage, { session, isRepeatSubmission: isPost }, isPost ? 409 : 200);
+  return request.method === "POST"
+    ? compareWithDecided(request, session)
+    : htmlReply(pageContext, TieDecidedPage, { session });
+}
+
+function compareWithDecided({ form, pageContext }: LinkRequest, session: Session): Promise<Reply> {
+  const { chairDecision } = session;
+  return answerSettled(pageContext, pagePathname(pageContext), {
+    isRepeat: chairDecision !== undefined && repeatsTieDecision(form, session, chairDecision),
+    form: { fields: { reason: tieReasonField(pageContext.language) }, input: form },
+    answered: chairDecision,
+  });
 }
 
 async function serveTieBreakForm(
@@ -67,9 +78,7 @@ async function serveTieBreakForm(
     const [person, office] = await Promise.all([deps.registry.findPerson(by), loadTieOffice(deps, session, chair)]);
     const decider = { by, name: person?.name ?? by, ...(office && { office }) };
     const result = await settleTie(deps, session.id, { ...decider, ...choice });
-    return result.outcome === "settled"
-      ? pagePathname(pageContext)
-      : htmlReply(pageContext, TieDecidedPage, { session: result.session, isRepeatSubmission: true }, 409);
+    return result.outcome === "settled" ? pagePathname(pageContext) : compareWithDecided(request, result.session);
   };
 
   const isBloc = session.allianceId !== undefined;
@@ -151,5 +160,6 @@ const saveChairDecision = (
 export const handler = page({
   name: "decide-tie",
   for: "link",
+  takesAnswers: true,
   run: inject(dependencies, decideTie),
 });

@@ -1,6 +1,5 @@
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
-import { TypedTexts } from "#functions/platform/components/forms/kept-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
@@ -9,7 +8,6 @@ import { FormFields, FormProblems } from "#functions/platform/forms/form.page.ts
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { Prose } from "#schemas/primitives.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { publishedResults } from "../results/secrecy.rules.ts";
@@ -122,14 +120,11 @@ function RoundCountsTable({ session, options }: Pick<Props, "session" | "options
 
 type TieDecidedPageProps = {
   readonly session: Session;
-  /** The user submitted the form, but it changed nothing. */
-  readonly isRepeatSubmission: boolean;
 };
 
 /** Renders the chair's decision on a tie, or a notice that a decision is no longer needed. */
-export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPageProps) {
-  const pageContext = usePageContext();
-  const { language } = pageContext;
+export function TieDecidedPage({ session }: TieDecidedPageProps) {
+  const { language } = usePageContext();
   const messages = chairMessages[language];
   const { chairDecision: decision } = session;
   if (!decision) return <TieOverPage session={session} />;
@@ -143,14 +138,12 @@ export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPagePr
     ({ nominationId: id }) => decision.chosen.includes(id) && session.heldBack?.nominationIds.includes(id),
   );
   const title = session.allianceId === undefined ? messages.doneTitle : blocVoteMessages[language].tie.recorded;
-  const isPostedReasonSaved = Prose.parse(pageContext.postedForm?.get("reason") ?? "") === decision.reason;
 
   return (
     <Layout title={title}>
       <PageHead title={session.title} caption={session.bodyName} />
-      <Notice kind={isRepeatSubmission ? "info" : "done"} title={title}>
+      <Notice kind="done" title={title}>
         <p>{messages.done(decision.name, formatDateTime(decision.at, language))}</p>
-        {isRepeatSubmission && <p>{messages.already}</p>}
       </Notice>
       <SummaryList
         rows={[
@@ -160,13 +153,12 @@ export function TieDecidedPage({ session, isRepeatSubmission }: TieDecidedPagePr
       />
       {heldBack.length > 0 && <p>{messages.hold.heldBack(heldBack.map(({ name }) => name).join("; "))}</p>}
       <p>{messages.next}</p>
-      {!isPostedReasonSaved && <TypedTexts form={pageContext.postedForm} />}
     </Layout>
   );
 }
 
-function TieOverPage({ session }: Pick<TieDecidedPageProps, "session">) {
-  const { language, postedForm } = usePageContext();
+function TieOverPage({ session }: TieDecidedPageProps) {
+  const { language } = usePageContext();
   const messages = chairMessages[language];
   return (
     <Layout title={messages.overTitle}>
@@ -174,7 +166,6 @@ function TieOverPage({ session }: Pick<TieDecidedPageProps, "session">) {
       <Notice kind="warning" title={messages.overTitle}>
         <p>{messages.over}</p>
       </Notice>
-      <TypedTexts form={postedForm} />
     </Layout>
   );
 }

@@ -181,7 +181,7 @@ describe("reassigning a review to another seat", () => {
   it("applies only once per rendered form", async () => {
     const form = await currentFormId();
     await reassign({ form, to, reason });
-    expect(redirectTarget(await reassign({ form, to, reason }))).toBe("/desk?said=changed");
+    expect(redirectTarget(await reassign({ form, to, reason }))).toBe("/desk?said=reassigned");
     const other = await reassign({ form, to: "elsewhere", reason });
     expect([other.status, String(other.body)]).toEqual([409, expect.stringContaining(reason)]);
     expect(deps.tokens("binh", number)).toHaveLength(1);

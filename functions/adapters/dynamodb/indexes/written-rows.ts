@@ -29,8 +29,8 @@ function mayRevealVote(write: TableWrite): boolean {
   return isLink ? write.put["purpose"] === "ballot" : secretMailKinds.includes(write.put["kind"]);
 }
 
-/** A POST that comes too late still sends waiting emails, and counts against a rate limit. */
-const housekeepingPartitions = /^(COOKIE#|FOLLOW-UP#|LINK#|LINKS#|MAIL#|SENT-MAILS$)/u;
+/** A POST that comes too late still sends waiting emails, drops an upload, and counts against a rate limit. */
+const housekeepingPartitions = /^(COOKIE#|FOLLOW-UP#|LINK#|LINKS#|MAIL#|SENT-MAILS$|UPLOAD#)/u;
 
 /** Tells the current request what it has just written to the work table. */
 export function noteCommitted(writes: readonly TableWrite[]): void {

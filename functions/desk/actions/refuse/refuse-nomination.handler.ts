@@ -1,6 +1,7 @@
 import { loadReadableNomination } from "#functions/nominations/dossier/find-nomination.ts";
 import { mayEndAlone } from "#functions/nominations/lifecycle/chosen.rules.ts";
 import { findAwardRefusalSeat } from "#functions/nominations/stages/desk-actions.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
@@ -16,6 +17,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findAwardRefusalObstacle, awardRefusalDependencies, refuseDossier } from "./refuse-dossier.ts";
 import { awardRefusalForm, RefuseNominationPage } from "./refuse-nomination.page.tsx";
+import { refuseMessages } from "./refuse.messages.ts";
 
 type RefuseDeps = DepsFrom<typeof awardRefusalDependencies>;
 
@@ -53,7 +55,8 @@ async function serveRefusalForm(deps: RefuseDeps, request: SignedInRequest<{ id:
 
       const obstacle = await refuseDossier(deps, nomination, by, reason);
       if (!obstacle) return nextUrl;
-      return htmlReply(pageContext, RefuseNominationPage, { ...props, obstacle, form }, 409);
+      const why = refuseMessages[pageContext.language].obstacles[obstacle];
+      return notRecorded(pageContext, routes.deskNominationRefuse(id), { form, why });
     },
   });
 }

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -49,7 +50,8 @@ export async function askToConfirm(deps: ConfirmationDeps, request: Confirmation
     return handleFactConfirmation(deps, request, nomination, { person: viewer.person, seat, filesUrl });
   }
 
-  if (method === "GET" || !isEditable(nomination)) return seeOther(routes.nomination(nomination.id));
+  if (method === "GET") return seeOther(routes.nomination(nomination.id));
+  if (!isEditable(nomination)) return notRecorded(request.pageContext, routes.nomination(nomination.id));
   return askOfficers(deps, nomination, viewer.person);
 }
 

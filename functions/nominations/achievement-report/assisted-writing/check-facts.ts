@@ -1,3 +1,4 @@
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { Forbidden } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -18,7 +19,7 @@ import { type ConfirmableFact, listConfirmableFacts } from "../writing.rules.ts"
 import { factsAnsweredMail } from "./confirm.mails.ts";
 import { confirmMessages } from "./confirm.messages.ts";
 import { ConfirmFactsPage } from "./confirm.page.tsx";
-import { selectNewFactAnswers, factsForm, toFactAnswers } from "./confirm.rules.ts";
+import { factsForm, isRecordedAnswer, selectNewFactAnswers, toFactAnswers } from "./confirm.rules.ts";
 import { findIndependentWriter } from "./find-writer.ts";
 import { isDeclared } from "./paper-copy.rules.ts";
 
@@ -63,20 +64,23 @@ export async function handleFactConfirmation(
     writer: writer.name,
     files: currentFiles(files),
   };
-  if (!isEditable(nomination)) return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "notEditable" });
+  if (method === "GET" && !isEditable(nomination))
+    return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "notEditable" });
   const notice = method === "GET" ? chooseNotice(facts, query.has("said")) : undefined;
   return serveForm(request, {
     form: definition,
     render: (state) => ConfirmFactsPage({ ...pageProps, form: state, notice }),
-    save: async (values) => {
+    save: async (values, posted) => {
       const answers = toFactAnswers(values, form);
       if (answers.length === 0) return { errors: { nominee: confirmMessages[pageContext.language].errors.choose } };
 
       const changed = await changeDraft(deps, nomination.id, (latest) =>
         buildAnswerChange(deps, latest, answers, { person, seat }),
       );
-      if (changed.outcome === "not-editable")
-        return htmlReply(pageContext, ConfirmFactsPage, { ...pageProps, notice: "notEditable" });
+      if (changed.outcome === "not-editable") {
+        const isRepeat = answers.every((answer) => isRecordedAnswer(answer, facts));
+        return answerSettled(pageContext, pagePathname(pageContext), { isRepeat, form: posted });
+      }
       await deps.mailer.sendQueued(...(changed.mails ?? []));
       const stale = answers.some(({ name, seen }) => facts.find((fact) => fact.name === name)?.digest !== seen);
       return stale

@@ -82,7 +82,7 @@ function StatusNotice({ notice, writer }: Props) {
       return (
         <Notice kind={notice === "changed" ? "warning" : "info"} title={messages[`${notice}Title`]}>
           <p>{messages[notice]}</p>
-          {notice === "notEditable" && <TypedTexts form={postedForm} />}
+          {notice === "changed" && <TypedTexts form={postedForm} />}
         </Notice>
       );
   }

@@ -57,11 +57,17 @@ export const selectNewFactAnswers = (
   by: Pick<CheckedFact, "personId" | "at">,
 ): AssistedWriting["checked"] =>
   Object.fromEntries(
-    answers.flatMap(({ name, choice, wrong, seen }) => {
+    answers.flatMap((answer) => {
+      const { name, choice, wrong, seen } = answer;
       const fact = facts.find((candidate) => candidate.name === name);
       const dispute = choice === "wrong" ? wrong : undefined;
-      const isUnchanged = fact?.state !== "open" && fact?.wrong === dispute;
-      if (!fact || fact.digest !== seen || isUnchanged) return [];
+
+      if (!fact || fact.digest !== seen || isRecordedAnswer(answer, facts)) return [];
       return [[name, { ...by, digest: fact.digest, ...(dispute !== undefined && { wrong: dispute }) }]];
     }),
   );
+
+export function isRecordedAnswer({ name, choice, wrong }: FactAnswer, facts: readonly ConfirmableFact[]): boolean {
+  const fact = facts.find((candidate) => candidate.name === name);
+  return fact !== undefined && fact.state !== "open" && fact.wrong === (choice === "wrong" ? wrong : undefined);
+}

@@ -2,10 +2,11 @@ import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -15,9 +16,10 @@ import { isEditable } from "../../dossier/editing.rules.ts";
 import { buildMailsForOfficers } from "../../dossier/recipients.ts";
 import { figureRows } from "../../letters/achievement-report.rules.ts";
 import {
-  findMissingReportFields,
-  emptyGeneratedSlots,
   buildSubmissionDocuments,
+  confirmedDocuments,
+  emptyGeneratedSlots,
+  findMissingReportFields,
   hashReportContent,
   listDocumentsToConfirm,
 } from "../../letters/report-documents.rules.ts";
@@ -59,8 +61,9 @@ async function sendBack(
   const posted = returnReportForm(pageContext.language).parse(form);
   if (!posted.values) return showReport(deps, pageContext, nomination, undefined, posted);
 
-  await returnReport(deps, nomination, posted.values.reason);
-  return seeOther(pagePathname(pageContext));
+  const { reason } = posted.values;
+  const { head } = await returnReport(deps, nomination, reason);
+  return answerSettled(pageContext, pagePathname(pageContext), { isRepeat: head?.returned === reason, form: posted });
 }
 
 async function confirmDocuments(
@@ -74,7 +77,7 @@ async function confirmDocuments(
     deps.nominations.listFiles(nomination.id),
   ]);
   const canBeConfirmed = isEditable(nomination) && findMissingReportFields(facts, files).length === 0;
-  if (!canBeConfirmed) return seeOther(pagePathname(pageContext));
+  if (!canBeConfirmed) return compareWithConfirmed(deps, pageContext, nomination);
 
   const posted = confirmReportForm(pageContext.language).parse(form);
   if (!posted.values) return showReport(deps, pageContext, nomination, posted);
@@ -90,13 +93,23 @@ async function confirmDocuments(
   if (result.outcome === "changed") return showReport(deps, pageContext, result.nomination, "changed");
 
   await deps.mailer.sendQueued(...result.mails);
-  return seeOther(pagePathname(pageContext));
+  return compareWithConfirmed(deps, pageContext, nomination);
+}
+
+/** The officer may have filled both places with files of her own, which leaves nothing to confirm. */
+async function compareWithConfirmed(
+  { nominations }: ConfirmationDeps,
+  pageContext: PageRequest["pageContext"],
+  { id }: Nomination,
+): Promise<Reply> {
+  const isRepeat = confirmedDocuments(await nominations.listFiles(id)).length > 0;
+  return answerSettled(pageContext, pagePathname(pageContext), { isRepeat });
 }
 
 /** Records the head's reason and tells the officers. Documents already confirmed stay confirmed. */
 async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: string) {
   const at = deps.clock.now();
-  const { mails = [] } = await changeDraft(deps, id, async (current) => {
+  const { nomination, mails = [] } = await changeDraft(deps, id, async (current) => {
     const { head } = current;
     if (!head || head.returned === reason) return undefined;
     if (emptyGeneratedSlots(await deps.nominations.listFiles(id)).length === 0) return undefined;
@@ -108,6 +121,7 @@ async function returnReport(deps: ConfirmationDeps, { id }: Nomination, reason: 
     };
   });
   await deps.mailer.sendQueued(...mails);
+  return nomination;
 }
 
 /** The email's id includes the hash of the text and the reason, so the same return is told once. */
@@ -181,5 +195,6 @@ function findReportStatus(
 export const handler = page({
   name: "confirm-report",
   for: "link",
+  takesAnswers: true,
   run: inject(confirmationProviders, confirmReport),
 });

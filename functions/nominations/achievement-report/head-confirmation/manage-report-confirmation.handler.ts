@@ -1,5 +1,6 @@
 import { excludeStoredMails } from "#functions/platform/exclude-stored-mails.ts";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { actorFromSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
@@ -48,7 +49,7 @@ export async function manageReportConfirmation(
 ): Promise<Reply> {
   const { viewer, params, method, query } = request;
   const { nomination, seat } = await loadNominationForAuthor(deps, viewer, params.id);
-  if (!isEditable(nomination)) return redirectToDossier(nomination, "sealed");
+  if (!isEditable(nomination)) return answerSealed(deps, request, nomination);
 
   const toPrint = generatedSlots.find((slot) => slot === query.get("print"));
   if (toPrint) return printUnsignedDocument(deps, nomination, toPrint);
@@ -80,7 +81,11 @@ async function confirmOrAskHead(
   const { headName, headEmail } = posted.values;
   if (headName !== undefined && headEmail !== undefined) {
     const head = { name: headName, email: headEmail, askedBy: viewer.person.name };
-    await requestHeadConfirmation(deps, nomination, seat, { head, shownVersion: parseShownVersion(form) });
+    const isAsked = await requestHeadConfirmation(deps, nomination, seat, {
+      head,
+      shownVersion: parseShownVersion(form),
+    });
+    if (!isAsked) return notRecorded(request.pageContext, routes.nomination(nomination.id), { form: posted });
     return redirectToDossier(nomination, "headAsked");
   }
 
@@ -94,7 +99,20 @@ async function confirmOrAskHead(
   });
   if (result.outcome === "changed")
     return showDocuments(deps, request, result.nomination, { canConfirm, posted, changed: true });
-  return redirectToDossier(nomination, result.outcome === "kept" ? "confirmed" : "sealed");
+  return result.outcome === "kept"
+    ? redirectToDossier(nomination, "confirmed")
+    : answerSealed(deps, request, nomination);
+}
+
+async function answerSealed(
+  { nominations }: ConfirmationDeps,
+  { method, form, pageContext }: SignedInRequest,
+  nomination: Nomination,
+): Promise<Reply> {
+  const isRepeat =
+    form.get("who") === "me" && confirmedDocuments(await nominations.listFiles(nomination.id)).length > 0;
+  if (method === "GET" || isRepeat) return redirectToDossier(nomination, "sealed");
+  return notRecorded(pageContext, routes.nomination(nomination.id));
 }
 
 function redirectToDossier({ id }: Nomination, notice: "confirmed" | "headAsked" | "sealed"): Reply {
@@ -116,18 +134,19 @@ type Head = NonNullable<Nomination["head"]>;
 
 /**
  * Stores the head to ask, voids the link of any previous head, and emails a new link. Submitting the same form twice
- * sends one request.
+ * sends one request. Returns false if the dossier can no longer be edited.
  */
 async function requestHeadConfirmation(
   deps: ConfirmationDeps,
   { id, head: previousHead }: Nomination,
   seat: PersonRole,
   { head, shownVersion }: { readonly head: Head; readonly shownVersion: number },
-): Promise<void> {
+): Promise<boolean> {
   const at = deps.clock.now();
   const { name, email } = head;
   const changed = await changeDraft(deps, id, async (current) => {
-    const isRepeat = current.version !== shownVersion && current.head?.email.toLowerCase() === email;
+    const isRepeat =
+      current.version !== shownVersion && current.head?.email.toLowerCase() === email && current.head.name === name;
     if (isRepeat && !(await findHeadMailboxLoss(deps, current))) return undefined;
 
     const after = { ...current, head, updatedAt: at };
@@ -139,7 +158,7 @@ async function requestHeadConfirmation(
       mails: await excludeStoredMails(deps, [mail]),
     };
   });
-  if (changed.outcome === "not-editable") return;
+  if (changed.outcome === "not-editable") return false;
 
   // The page refuses a former head's link even if the request dies before this.
   if (previousHead && previousHead.email !== changed.nomination.head?.email) {
@@ -147,6 +166,7 @@ async function requestHeadConfirmation(
   }
   // Not `sendQueued`, because a stale form that names the same head asks her again without a change.
   await deps.mailer.send(await buildHeadMail(deps, changed.nomination, head, shownVersion));
+  return true;
 }
 
 async function buildHeadMail(

@@ -1,4 +1,5 @@
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -43,9 +44,9 @@ export async function followSubmission(
   for (const answer of answers) await applyAnswer(deps, submission, answer, deadline);
 
   const takesAnswers = submission.kind === "proposal" && submission.state === "issued";
-  // The form that issued a blank paper has a number too, and may arrive again.
-  const isAnswer = request.form.has("number") && !request.form.has("how");
-  if (!takesAnswers || !isAnswer) return seeOther(pagePathname(request.pageContext));
+  const path = pagePathname(request.pageContext);
+  if (!request.form.has("number")) return seeOther(path);
+  if (!takesAnswers) return notRecorded(request.pageContext, path);
   return recordAnswer(deps, request, settled, deadline);
 }
 

@@ -1,3 +1,4 @@
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
@@ -28,7 +29,10 @@ import {
   toRenumberingKey,
 } from "./renumbering.rules.ts";
 
-type RenumberDeps = Pick<Deps, "clock" | "files" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions">;
+type RenumberDeps = Pick<
+  Deps,
+  "clock" | "files" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions"
+>;
 
 /** A filed paper, and who is looking at it. Only its alliance's senders may propose a correction. */
 type Viewed = {
@@ -58,11 +62,32 @@ export function renumberPaper(deps: RenumberDeps, request: SenderRequest): Promi
 
     // An answer that arrives again finishes what the first may have left.
     await finishRenumbering(deps, paper, startWriteBudget(deps));
-    return reloadPage(request);
+    return compareWithSettled(deps, request, paper);
   });
 }
 
-const reloadPage = ({ pageContext }: SenderRequest): Reply => seeOther(`${pagePathname(pageContext)}?renumber`);
+/** Answers a confirmation or a refusal of a correction that no longer waits. */
+function compareWithSettled(deps: RenumberDeps, request: SenderRequest, paper: ProvinceSubmission): Promise<Reply> {
+  const { pageContext, form } = request;
+  const { renumbered, droppedRenumbering } = paper;
+  const key = form.get("drop") ?? form.get("compared") ?? "";
+  const confirmed = renumbered && toRenumberingKey(renumbered) === key ? renumbered.confirmed : undefined;
+  const dropping = dropForm(pageContext.language).parse(form);
+  const repeatsDrop = droppedRenumbering === hashDrop(deps, key, dropping.values?.why ?? "");
+
+  return answerSettled(pageContext, renumberingUrl(request), {
+    isRepeat: form.has("drop") ? repeatsDrop : confirmed !== undefined,
+    form: dropping,
+    answered: confirmed && { name: confirmed.by.name, at: confirmed.at },
+  });
+}
+
+const hashDrop = ({ hasher }: RenumberDeps, key: string, reason: string): string =>
+  hasher(JSON.stringify([key, reason]));
+
+const renumberingUrl = ({ pageContext }: SenderRequest): string => `${pagePathname(pageContext)}?renumber`;
+
+const reloadPage = (request: SenderRequest): Reply => seeOther(renumberingUrl(request));
 
 async function loadViewed(deps: RenumberDeps, { params, seats }: SenderRequest): Promise<Viewed> {
   const id = Id.safeParse(params.id).data;
@@ -113,7 +138,8 @@ function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
     save: async ({ number, date, reason }) => {
       const corrected = { ...number, date };
       if (paper.renumbering)
-        return toRenumberingKey(paper.renumbering) === toRenumberingKey(corrected)
+        return toRenumberingKey(paper.renumbering) === toRenumberingKey(corrected) &&
+          paper.renumbering.reason === reason
           ? reloadPage(request)
           : { errors: { number: problems.alreadyOpen }, status: 409 };
       if (isSamePaper(citeAsFiled({ ...paper, ...corrected }), citeSubmission(paper)))
@@ -156,12 +182,14 @@ async function confirm(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
 /** Its proposer withdraws a correction, or somebody else refuses it. */
 async function drop(deps: RenumberDeps, request: SenderRequest, viewed: Viewed, waiting: Waiting): Promise<Reply> {
   const { paper, person } = viewed;
-  if (request.form.get("drop") !== toRenumberingKey(waiting)) return reloadPage(request);
+  const key = toRenumberingKey(waiting);
+  if (request.form.get("drop") !== key) return compareWithSettled(deps, request, paper);
 
   const dropping = dropForm(request.pageContext.language).parse(request.form);
   if (!dropping.values) return show(request, viewed, { dropping }, 422);
 
-  const { renumbering: _dropped, ...after } = paper;
+  const { renumbering: _dropped, ...rest } = paper;
+  const after = { ...rest, droppedRenumbering: hashDrop(deps, key, dropping.values.why) };
   const news = {
     step: "dropped",
     paper,

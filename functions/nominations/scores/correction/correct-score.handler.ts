@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, InvalidInput } from "#functions/platform/pure/errors.ts";
@@ -63,10 +64,13 @@ function correct(deps: CorrectionDeps, context: Context): Promise<Reply> {
     form: correctScoreForm(language),
     show: (correction, status) => show(deps, context, { correction }, status),
     save: async ({ score, reason }, correction) => {
-      if (waiting?.score === score && waiting.by.id === request.viewer.person.id) return routes.nomination(id);
+      if (waiting?.score === score && waiting.reason === reason) return routes.nomination(id);
       if (!waiting && score === appraisedScore) {
-        const { unchanged } = scoreCorrectionMessages[language].errors;
-        return hasChangedSinceShown(context) ? routes.nomination(id) : { errors: { score: unchanged } };
+        if (!hasChangedSinceShown(context))
+          return { errors: { score: scoreCorrectionMessages[language].errors.unchanged } };
+        const outcome = await findOutcomeSinceShown(deps, context);
+        const isRepeat = outcome?.kind === "score-corrected" && outcome.facts["reason"] === reason;
+        return answerSettled(request.pageContext, routes.nomination(id), { isRepeat, form: correction });
       }
       if (lock || waiting || hasChangedSinceShown(context)) return show(deps, context, { correction }, 409);
 
@@ -103,10 +107,20 @@ function confirm(deps: CorrectionDeps, context: Context): Promise<Reply> {
 /** Anybody who may correct the score may withdraw a correction, so that an absent author holds up no bloc. */
 async function withdraw(deps: CorrectionDeps, context: Context): Promise<Reply> {
   const { proposedScore, ...after } = context.nomination;
-  if (!proposedScore) return seeOther(routes.nominationScoreCorrection(after.id));
+  if (!proposedScore) {
+    const isRepeat = (await findOutcomeSinceShown(deps, context))?.kind === "score-withdrawn";
+    return answerSettled(context.request.pageContext, routes.nominationScoreCorrection(after.id), { isRepeat });
+  }
   if (hasChangedSinceShown(context)) return show(deps, context, {}, 409);
 
   return saveStep(deps, context, after, { kind: "score-withdrawn", facts: toFacts(after, proposedScore) });
+}
+
+/** Finds the first event that has ended a correction since the form was shown. */
+async function findOutcomeSinceShown({ nominations }: CorrectionDeps, { request, nomination }: Context) {
+  const events = await nominations.listEvents(nomination.id);
+  const seenCount = Number(request.form.get("seen"));
+  return events.find(({ number, kind }) => number > seenCount && ["score-corrected", "score-withdrawn"].includes(kind));
 }
 
 function hasChangedSinceShown({ request, nomination }: Context): boolean {

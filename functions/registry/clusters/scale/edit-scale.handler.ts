@@ -101,8 +101,9 @@ async function saveCriteria(
   const clusterId = params.cluster;
   const { allianceId } = cluster;
   const redirect = seeOther(`${routes.registryClusterScale(year, clusterId)}?kept${formatNotesQuery(notes)}`);
-  const isResubmitted = scale && !scale.used && canonicalJson(scale.criteria) === canonicalJson(criteria);
-  if (isResubmitted) return redirect;
+  const isSame = (other: ScoringScale | undefined) =>
+    other?.used !== true && canonicalJson(other?.criteria) === canonicalJson(criteria);
+  if (isSame(scale)) return redirect;
 
   const facts = {
     name: `${scaleSheetText.list}: ${cluster.name}, ${year}`,
@@ -117,6 +118,7 @@ async function saveCriteria(
     if (!wasUsedOrChanged) throw error;
 
     const current = (await registry.findScale(clusterId, year, allianceId)) ?? scale;
+    if (isSame(current)) return redirect;
     const props = { cluster, year, scale: current, previousScale: undefined, unsaved: criteria };
     return htmlReply(pageContext, ScalePage, props, 409);
   }

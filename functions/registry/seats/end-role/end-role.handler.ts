@@ -1,9 +1,12 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { field } from "#functions/platform/forms/field.rules.ts";
+import { type FormState } from "#functions/platform/forms/form.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { Forbidden, IllegalMove, NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
+import { type PageContext } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
-import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
@@ -13,6 +16,7 @@ import { type PersonRole, Seat, type SeatHolder } from "#schemas/registry/regist
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
+import { answerLoggedAct } from "../../answer-logged-act.ts";
 import { loadManagedOrganisation } from "../../organisations/managed-provinces.ts";
 import { proposeChange } from "../../second-approval/propose-change.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
@@ -21,7 +25,7 @@ import { toLeaverQuery } from "../other-roles/load-other-roles.ts";
 import { endRoleMessages } from "./end-role.messages.ts";
 import { EndRolePage } from "./end-role.page.tsx";
 import { vacancyAfterLeaving, endRoleForm, holdsStages } from "./end-role.rules.ts";
-import { endSeat } from "./end-seat.ts";
+import { endSeat, toLastDay } from "./end-seat.ts";
 import { endsLastAdministrator } from "./ends-last-administrator.ts";
 
 const dependencies = [
@@ -54,12 +58,13 @@ export async function endRole(deps: EndRoleDeps, request: EndRoleRequest): Promi
   const { holders, needsApproval, duringVote, pageProps } = await loadSeatToEnd(deps, request, seat, today);
   const definition = endRoleForm(pageContext.language, holders, today);
   const leaver = toLeaverQuery({ ...seat, personId: form.get("from") ?? "" });
-  const redirect = seeOther(`${pageProps.back}?said=ended&${leaver}`);
+  const endedPath = `${pageProps.back}?said=ended&${leaver}`;
+  const answerEnded = () => compareWithLog(deps, pageContext, endedPath, { seat, form: definition.parse(form) });
   const rejectLastAdministrator = () =>
     htmlReply(pageContext, EndRolePage, { ...pageProps, form: definition.parse(form), vacancy: "administrator" }, 409);
 
   if (method === "POST") {
-    if (await hasAlreadyEnded(deps, seat, holders, form.get("from"))) return redirect;
+    if (await hasAlreadyEnded(deps, seat, holders, form.get("from"))) return answerEnded();
     if (pageProps.vacancy === "administrator") return rejectLastAdministrator();
   }
 
@@ -75,10 +80,7 @@ export async function endRole(deps: EndRoleDeps, request: EndRoleRequest): Promi
         return { errors: { until: errors.endsEarlier(formatShortDate(lastDay)) } };
       if (await isLastAdministrator(deps, seat, ending)) return rejectLastAdministrator();
 
-      if (!needsApproval) {
-        await endWithoutApproval(deps, seat, ending, actingSeat);
-        return redirect;
-      }
+      if (!needsApproval) return (await endWithoutApproval(deps, seat, ending, actingSeat)) ? endedPath : answerEnded();
 
       const proposed = await proposeChange(deps, {
         by: { person: viewer.person, seat: actingSeat },
@@ -159,7 +161,7 @@ async function loadWaitingNominees({ nominations, taskSources }: EndRoleDeps, se
   };
 }
 
-/** Detects a resubmitted form: the chosen person's term has an end, and they no longer hold the seat. */
+/** Whether the chosen person's term has an end, and they no longer hold the seat. */
 async function hasAlreadyEnded(
   { registry }: EndRoleDeps,
   { role, organisationId }: Seat,
@@ -171,6 +173,28 @@ async function hasAlreadyEnded(
   return hasEnd && !holders.some(({ person }) => person.id === leavingId);
 }
 
+/** The role has ended or was handed over. */
+function compareWithLog(
+  deps: EndRoleDeps,
+  pageContext: PageContext,
+  href: string,
+  { seat, form }: { readonly seat: Seat; readonly form: FormState },
+): Promise<Reply> {
+  const { input, language } = form;
+  const posted = field.date({ label: "" }).read(input, "until", language);
+  const until = "value" in posted ? posted.value : undefined;
+
+  return answerLoggedAct(deps, pageContext, href, {
+    form,
+    isAbout: ({ kind, facts }) =>
+      (kind === "ended" || kind === "passed") &&
+      facts["role"] === seat.role &&
+      facts["organisation"] === seat.organisationId &&
+      facts["from"] === input.get("from"),
+    isSame: ({ kind, facts, at }) => kind === "ended" && until !== undefined && facts["until"] === toLastDay(until, at),
+  });
+}
+
 async function isLastAdministrator(deps: EndRoleDeps, { role }: Seat, { from, until }: Ending): Promise<boolean> {
   return role === "administrator" && endsLastAdministrator(deps, { personId: from.person.id, until });
 }
@@ -180,7 +204,7 @@ async function endWithoutApproval(
   seat: Seat,
   ending: Ending,
   actingSeat: PersonRole,
-): Promise<void> {
+): Promise<boolean> {
   const { from, until, reason } = ending;
   const precondition = async () => {
     if (await isLastAdministrator(deps, seat, ending))
@@ -189,9 +213,11 @@ async function endWithoutApproval(
 
   try {
     await endSeat(deps, { holding: from, until, reason, actor: actorFromSeat(actingSeat), precondition });
+    return true;
   } catch (error) {
     // The seat already ends on or before that day.
-    if (!(error instanceof IllegalMove)) throw error;
+    if (error instanceof IllegalMove) return false;
+    throw error;
   }
 }
 

@@ -6,7 +6,7 @@ import {
 } from "#functions/votes/seats/changed-voters/refresh-voter-changes.ts";
 import { type StallDeps, recordStallsAtSeats } from "#functions/work/stalls/record-stalls.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
-import type { LocalDate } from "#schemas/primitives.ts";
+import type { Instant, LocalDate } from "#schemas/primitives.ts";
 import type { SeatHolder } from "#schemas/registry/registry.ts";
 import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
@@ -33,7 +33,7 @@ export async function endSeat(
   const { registry, clock, mailer } = deps;
   const { person, role } = holding;
   const yesterday = dayBefore(toLocalDate(clock.now()));
-  const lastDay = until < yesterday ? yesterday : until;
+  const lastDay = toLastDay(until, clock.now());
 
   const organisation = await registry.findOrganisation(role.organisationId);
   const mails = [seatEndedMail(role, organisation?.name ?? role.organisationId, person, lastDay)];
@@ -56,4 +56,10 @@ export async function endSeat(
   await refreshVoterChangesAtSeats(deps, [role]);
   await refreshRecusalsOfPeople(deps, [person.id]);
   if (lastDay === yesterday) await recordStallsAtSeats(deps, [role]);
+}
+
+/** What a holder did until yesterday stays valid, so no role ends earlier. */
+export function toLastDay(until: LocalDate, now: Instant): LocalDate {
+  const yesterday = dayBefore(toLocalDate(now));
+  return until < yesterday ? yesterday : until;
 }

@@ -6,7 +6,7 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
-import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { conflictIfOvertaken, retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { MailboxPassing } from "#functions/ports/registry/seat-log.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
@@ -179,7 +179,7 @@ async function handOverAtOnce(
   const holding = mailbox?.leaver.id === from.person.id ? { ...from, person: mailbox.leaver } : from;
   const by = viewer.person.id;
   const occasion = idempotencyKeyFor(deps, seat, holding.person, next);
-  await handOverSeat(deps, {
+  const handingOver = handOverSeat(deps, {
     holding,
     next,
     signsAs,
@@ -189,6 +189,7 @@ async function handOverAtOnce(
     mailbox,
     precondition: () => assertUncorrected(deps, next),
   });
+  await conflictIfOvertaken(handingOver);
   return finishHandOver(deps, { seat, from: holding.person, next, by });
 }
 

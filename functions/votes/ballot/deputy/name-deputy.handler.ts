@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadDeskContact, showDeadLink } from "#functions/auth/dead-link.ts";
-import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import type { StateOf, ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
@@ -48,14 +49,23 @@ export async function nameDeputyRoute(deps: Parameters<typeof nameDeputy>[0], re
   const step = request.form.getAll("step").join();
   if (step === "take-back") return takeBack(deps, context);
   if (!mandate) return serveDeputyForm(deps, context, step);
-  const showNamed = (namedStatus: number, form?: StateOf<typeof takeBackForm>) =>
+  const showNamed = (namedStatus: 200 | 422, form?: StateOf<typeof takeBackForm>) =>
     htmlReply(pageContext, NamedDeputyPage, { session, mandate, ...(form && { form }) }, namedStatus);
   if (request.method === "GET") return showNamed(200);
   if (step === "") return showNamed(422, takeBackForm(pageContext.language).parse(request.form));
   // Resubmitting the same deputy is idempotent. To name a different one, the member must withdraw the current one
   // first.
   const { values } = deputyForm(pageContext.language).parse(request.form);
-  return step === "name" && values?.email === mandate.email ? serveDeputyForm(deps, context, step) : showNamed(409);
+  return step === "name" && namesDeputy(values, mandate) ? serveDeputyForm(deps, context, step) : refuseAsLate(context);
+}
+
+/** A registered deputy keeps her registered name, so the typed one is not compared. */
+const namesDeputy = (values: ValuesOf<typeof deputyForm> | undefined, { position, email }: Mandate): boolean =>
+  values?.email === email && values.position === position;
+
+/** Another deputy stands than the one whom the form names or takes back. */
+function refuseAsLate({ request: { pageContext, form } }: DeputyContext): Promise<Reply> {
+  return notRecorded(pageContext, pagePathname(pageContext), { form: deputyForm(pageContext.language).parse(form) });
 }
 
 const ballotPath = ({ request }: DeputyContext): string => routes.ballot(request.token);
@@ -91,8 +101,7 @@ async function takeBack(deps: Parameters<typeof nameDeputy>[0], context: DeputyC
   const { session, voter, mandate, request } = context;
   if (!mandate) return seeOther(ballotPath(context));
   // The mandate shown on the form may have been replaced since.
-  if (request.form.get("mandate") !== mandate.id)
-    return htmlReply(request.pageContext, NamedDeputyPage, { session, mandate }, 409);
+  if (request.form.get("mandate") !== mandate.id) return refuseAsLate(context);
   const outcome = await withdrawDeputy(deps, session, voter, mandate);
   if (outcome === "already-cast") return showBallotStatus(deps, context, "by-deputy", 409);
   if (outcome === "closed") return showBallotStatus(deps, context, "closed", 409);
@@ -128,9 +137,7 @@ function serveDeputyForm(deps: Parameters<typeof nameDeputy>[0], context: Deputy
         case "refused":
           return refuse(result.error);
         case "named":
-          return result.mandate.email === values.email
-            ? pagePathname(pageContext)
-            : htmlReply(pageContext, NamedDeputyPage, { session, mandate: result.mandate }, 409);
+          return namesDeputy(values, result.mandate) ? pagePathname(pageContext) : refuseAsLate(context);
         case "seat-passed":
           return showDeadLink(deps, pageContext, "role-passed");
         case "already-cast":

@@ -34,7 +34,10 @@ export async function closeSessionRoute(
   const { closed, close } = sessionActionMessages[pageContext.language];
   const showRefusal = (title: string, next: string) =>
     htmlReply(pageContext, SessionActionRefusedPage, { session, title, next }, 409);
-  if (session.state !== "open") return showRefusal(closed.title, closed.next);
+  const closedPath = `${routes.session(session.id)}?said=close`;
+  // The count may be quicker than the second request of a double click.
+  const isRepeat = method === "POST" && session.state !== "cancelled" && session.closedEarly?.round === session.round;
+  if (session.state !== "open") return isRepeat ? seeOther(closedPath) : showRefusal(closed.title, closed.next);
   if (method === "GET") {
     const { voters, canCloseEarly } = await loadPendingBallots(deps, session);
     return canCloseEarly
@@ -43,7 +46,7 @@ export async function closeSessionRoute(
   }
   switch (await closeEarly(deps, session, viewer.person.id)) {
     case "closed":
-      return seeOther(`${routes.session(session.id)}?said=close`);
+      return seeOther(closedPath);
     case "may-matter":
       return showRefusal(close.no, close.noNext);
     case "counted":

@@ -91,10 +91,6 @@ export const sessionActionMessages = defineMessages({
       record: (name: string, at: string) => `${name} hủy phiên lúc ${at}.`,
       recordReason: "Lý do",
     },
-    elsewhere: {
-      success:
-        "Biểu mẫu đã được dùng cho phiên này, hoặc các đề nghị vừa chọn đã nằm trong phiên này, nên không mở thêm phiên nào.",
-    },
     facts: {
       cancelledBefore: "Phiên trước đã hủy khi có phiếu",
       cancelling: (title: string, name: string, at: string, cast: number, reason: string) =>
@@ -201,9 +197,6 @@ export const sessionActionMessages = defineMessages({
       },
       record: (name: string, at: string) => `Cancelled by ${name} at ${at}.`,
       recordReason: "Reason",
-    },
-    elsewhere: {
-      success: "No new session was opened: the form has already opened this one, or the chosen nominations are in it.",
     },
     facts: {
       cancelledBefore: "Previously cancelled after ballots were cast",

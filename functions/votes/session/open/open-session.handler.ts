@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { lacksConfirmedPrize } from "#functions/nominations/prize/prize.rules.ts";
 import { selectAwaitingScore } from "#functions/nominations/scores/correction/score-correction.rules.ts";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -147,7 +148,7 @@ async function previewOrOpen(
   if (result.outcome === "refused") return refuse(result.errors);
 
   const sessionPath = routes.session(result.session.id);
-  if (result.outcome === "elsewhere") return `${sessionPath}?said=elsewhere`;
+  if (result.outcome === "elsewhere") return notRecorded(request.pageContext, sessionPath, { form: posted });
   return findRemedyReturn(request.pageContext, "opened") ?? sessionPath;
 }
 

@@ -64,11 +64,8 @@ type Props = {
   readonly isLinkSent?: boolean;
 };
 
-/**
- * An action that the session page confirms in a notice. `elsewhere`: the user tried to open a new session, but this one
- * already covers the same nominations.
- */
-export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel" | "elsewhere";
+/** An action that the session page confirms in a notice. */
+export type SessionAction = "extend" | "remind" | "invite" | "close" | "cancel";
 
 /** Renders a session: its turnout while it is open, and the full result once it is announced. */
 export function SessionPage(props: Props) {

@@ -95,7 +95,7 @@ async function loadVisibleDeputies(deps: Pick<Deps, "seating">, session: Session
   return deputies.filter(({ memberId }) => !handedOverIds.has(memberId));
 }
 
-const actions = ["extend", "remind", "invite", "close", "cancel", "elsewhere"] as const;
+const actions = ["extend", "remind", "invite", "close", "cancel"] as const;
 
 const parseConfirmedAction = (query: URLSearchParams): SessionAction | undefined =>
   actions.find((action) => action === query.get("said"));

@@ -103,7 +103,7 @@ describe("a season whose campaign has a registration", () => {
       );
     expect((await admit({ reason: " " })).alerts.join()).toContain("Ghi lý do");
     expect((await admit({})).status).toBe(303);
-    expect((await admit({ reason: "Khác" })).status).toBe(303);
+    expect((await admit({ reason: "Khác" })).status).toBe(409);
     expect(deps.mails.filter(({ kind }) => kind === "pledge-admitted")).toHaveLength(1);
     expect((await nominateForFlag(1)).alerts.join()).toContain("được đăng ký thi đua năm 2022 muộn");
     expect((await register("hoa", "htx-po-ko")).text).toContain("Bão lụt");

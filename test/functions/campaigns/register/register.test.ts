@@ -75,10 +75,15 @@ describe("registering for a campaign", () => {
     deps.setNow("2022-02-28T17:00:00.000Z");
     const late = await campaign.register("hoa", "htx-po-ko", {
       ...registrationForm,
-      "figure-0": "1",
+      "figure-0": "4.321",
     });
-    expect(late.text).toContain("3.000,5 triệu đồng");
-    expect(late.buttons).toEqual([]);
+    expect([late.status, late.text]).toEqual([409, expect.stringContaining("4.321")]);
+    expect((await campaign.register("hoa", "htx-po-ko", { ...registrationForm, "figure-0": "3.000,5" })).status).toBe(
+      303,
+    );
+    const signed = await campaign.register("hoa", "htx-po-ko");
+    expect(signed.text).toContain("3.000,5 triệu đồng");
+    expect(signed.buttons).toEqual([]);
     expect((await campaign.findPledge("htx-po-ko"))!.targets[0]!.figure).toBe(3000.5);
   });
 

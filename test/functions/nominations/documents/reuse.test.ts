@@ -180,7 +180,7 @@ describe("a paper that may not be reused", () => {
     const { ask, change, findOffer, listOwn } = await setUp();
     const form = await findOffer("minutes");
     await change(id, { state: "in-stage" });
-    expect((await ask("files", { form })).location).toBe(`/nominations/${id}?said=sealed`);
+    expect((await ask("files", { form })).status).toBe(409);
     expect(await listOwn()).toEqual([]);
   });
 

@@ -96,7 +96,7 @@ describe("submitting a dossier", () => {
     await fill(id, ...requiredFlagSlots);
     const { version } = await read();
     const outcomes = await Promise.all([submit(version), submit(version)]);
-    expect(outcomes.map(({ outcome }) => outcome).sort()).toEqual(["changed-meanwhile", "submitted"]);
+    expect(outcomes.map(({ outcome }) => outcome).sort()).toEqual(["already", "submitted"]);
     expect((await submit(version)).outcome).toBe("already");
     expect([(await read()).dossierVersion, mails.length, await kinds()]).toEqual([1, 1, ["submitted"]]);
   });

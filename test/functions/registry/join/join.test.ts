@@ -148,7 +148,7 @@ describe("a cooperative that is not listed", () => {
     expect((await loadUnit(person)).joining?.answer).toBeUndefined();
     const confirm = { answer: "confirmed", name: "Hợp tác xã Nông nghiệp Nam Yang" };
     expect((await submitByLink(token, confirm)).status).toBe(303);
-    expect((await submitByLink(token, { answer: "refused", reason: "Không đúng" })).status).toBe(303);
+    expect((await submitByLink(token, { answer: "refused", reason: "Không đúng" })).status).toBe(409);
 
     expect(await obstacleKinds()).toEqual([]);
     expect((await deps.nomination(7)).nominee.name).toBe("Hợp tác xã Nông nghiệp Nam Yang");

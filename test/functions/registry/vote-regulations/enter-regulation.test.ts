@@ -188,6 +188,24 @@ describe("entering a regulation, in order", { shuffle: false }, () => {
       expect(await withdraw("55-qd-lmhtxvn")).toMatchObject({ status: 303 });
     });
 
+    it("is withdrawn from the page of its proposal, although that was approved meanwhile", async () => {
+      await post({ step: "propose", number: "56/QĐ-LMHTXVN", from: "2023-02-01" });
+      const [proposal] = await deps.seatChanges.listPending();
+      await seats.answer("desk", "agreed");
+      expect(await withdraw(proposal!.id)).toMatchObject({ status: 303 });
+      expect((await deps.registry.listRegulations()).map(({ number }) => number)).not.toContain("56/QĐ-LMHTXVN");
+      expect(await withdraw(proposal!.id)).toMatchObject({ status: 303 });
+      expect(await withdraw(proposal!.id, "Một lý do khác")).toMatchObject({ status: 409 });
+    });
+
+    it("is not reported as withdrawn if its proposal was refused", async () => {
+      await post({ step: "propose", number: "56/QĐ-LMHTXVN", from: "2023-02-01" });
+      const [proposal] = await deps.seatChanges.listPending();
+      await seats.answer("desk", "refused");
+      const late = await withdraw(proposal!.id);
+      expect([late.status, late.text]).toEqual([409, expect.stringContaining("Hoãn đến năm sau")]);
+    });
+
     it("is void when a conflicting regulation was approved in the meantime", async () => {
       await post({ step: "propose", number: "51/QĐ-LMHTXVN", from: "2022-12-01", percent: "70" });
       await post({ step: "propose", number: "52/QĐ-LMHTXVN", from: "2022-12-01", percent: "75" });
