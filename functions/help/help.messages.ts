@@ -51,7 +51,7 @@ const vi = (daysOf: DaysOf): Guides => ({
       ],
       [
         "Không tải được tệp lên?",
-        `Nếu mất mạng giữa chừng, hãy bấm “Gửi lại”. Nếu đã đóng trang, hãy mở lại hồ sơ: hồ sơ ghi rõ còn thiếu mấy tệp, và bản cũ được giữ đến khi bản mới đủ trang. Mỗi tệp tối đa ${maxMegabytes} MB.`,
+        `Nếu mất mạng giữa chừng, hãy bấm “Gửi lại”. Nếu đã đóng trang, hãy mở lại hồ sơ: mỗi trang còn thiếu có nút gửi riêng, và bản cũ được giữ đến khi bản mới đủ trang. Mỗi tệp tối đa ${maxMegabytes} MB.`,
       ],
       ["Chưa có mã đăng nhập?", "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh."],
       ["Mất máy đang giữ đăng nhập?", "Ông/bà đăng nhập ở máy khác rồi đăng xuất. Máy đã mất sẽ thôi giữ đăng nhập."],
@@ -164,7 +164,7 @@ const en = (daysOf: DaysOf): Guides => ({
       ],
       [
         "Why does a file not upload?",
-        `If the connection drops, press “Send again”. If you have closed the page, open the dossier: it says how many files are missing, and keeps an old version until the new one is whole. A file may have up to ${maxMegabytes} MB.`,
+        `If the connection drops, press “Send again”. If you have closed the page, open the dossier: it has a button for each missing page, and keeps an old version until the new one is whole. A file may have up to ${maxMegabytes} MB.`,
       ],
       [
         "Where is my sign-in code?",

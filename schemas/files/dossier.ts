@@ -43,6 +43,8 @@ const UploadBatch = z.object({
   size: PositiveInt.optional(),
   /** The batch was sent to replace the whole document. */
   replacesAll: z.literal(true).optional(),
+  /** The id of the page that the batch was sent to replace; absent before format 21. */
+  replaces: z.string().optional(),
   /** The unanswered upload that the sender gave up for this batch, as `{batch id}.{index}`. */
   abandons: z.string().optional(),
   /** When S3 stored it, to the second. Its check may come minutes later, and out of order. */
@@ -84,9 +86,9 @@ export const DossierFile = z.discriminatedUnion("state", [
     versionId: z.string(),
     /** Sort key within the slot. Files stored without one come first, oldest first. */
     position: PositiveInt.optional(),
-    /** Set while its document lacks files: how many the pages with this field must be at least. */
+    /** Only format 20 wrote it, on the pages of an unfinished version: how many they must be at least. */
     expected: PositiveInt.optional(),
-    /** A page of an unfinished replacement. It is not in the dossier, where the old pages still are. */
+    /** A page of an unfinished version, which is not in the dossier. If it is also removed, it never was. */
     held: z.literal(true).optional(),
     thumbnail: Thumbnail.optional(),
     /** Set on a PDF that was uploaded as the signed copy of a province's paper, from data format 20 on. */

@@ -36,6 +36,10 @@ export const buildUploadKey = ({
     ...(question === undefined ? [] : [`answer/${question}`]),
   ].join("/");
 
+/** Builds the ending of one page of a batch, which the form of a gap has from the start. */
+export const buildPageEnding = ({ index, size, batchId }: { index: number; size: number; batchId: Id }): string =>
+  `/${index}/of/${size}/${batchId}`;
+
 /** An upload has the id of its file before it is checked, and again if its event is redelivered. */
 export const deriveFileId = (
   sha256: (text: string) => string,

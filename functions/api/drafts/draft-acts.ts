@@ -133,7 +133,7 @@ export async function createUpload(
 
   // The form that replaces the paper comes first, if there is one.
   const forms = await signUploadForms(deps, { id, returnPath: page, files, slots: [entry] }, slot);
-  const form = forms.find(({ replaces }) => !append || replaces === undefined)?.form;
+  const form = forms.find(({ replaces, capacity }) => capacity > 0 && (!append || replaces === undefined))?.form;
   if (!form) return refuseField("slot", "The paper or the dossier already has the most files that it may have", page);
 
   const ownFields = { success_action_redirect: "", "x-amz-meta-name": encodeURIComponent(name.toWellFormed()) };

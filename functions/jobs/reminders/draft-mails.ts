@@ -164,8 +164,8 @@ async function loadFilesToSubmit(
 
   const papers = sharedDocumentSlots(draft, await peopleLists.listFiles(draft.listId));
   const copies = addSharedDocuments(draft, ownFiles, { papers, at: clock.now() })?.files ?? [];
-  // An unfinished replacement stops the whole list.
-  const held = papers.flatMap(({ unfinished }) => unfinished?.arrived.filter((page) => page.held) ?? []);
+  // An unfinished version stops the whole list.
+  const held = papers.flatMap(({ unfinished }) => unfinished?.arrived ?? []);
   return [...ownFiles, ...copies, ...held];
 }
 

@@ -5,8 +5,8 @@ import { FileCheckResult, ReceivedFile } from "#schemas/files/received-file.ts";
 import { deriveFileId } from "#schemas/files/upload-key.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { inspectAndStoreUpload } from "./inspect-upload.ts";
+import { describeBatch } from "./pages/batches.rules.ts";
 import { choosePdfCheck } from "./pending/check-on-arrival.ts";
-import { countOvertakenBatch } from "./pending/count-overtaken.ts";
 import { receiveOpinionScan } from "./receive-scan.ts";
 import { loadUploadDestination } from "./upload-destination.ts";
 
@@ -60,22 +60,13 @@ async function receiveDocument(
   const uploaded = scanRefusalReason(event.verdict) ?? (await deps.files.download(event.key, event.versionId));
   if (uploaded === undefined) return { outcome: "ignored" };
 
-  const { nominationId, slot, formId, index, size, abandons, replaces } = target;
+  const { nominationId, slot } = target;
   const checkPdf = choosePdfCheck(deps, target, destination.drawn);
   const inspection = await inspectAndStoreUpload(deps, nominationId, id, uploaded, checkPdf);
 
-  const sentAt = typeof uploaded === "object" ? uploaded.sentAt : undefined;
-  const batch = {
-    formId,
-    index,
-    ...(size !== undefined && { size }),
-    ...(size !== undefined && replaces === "all" && { replacesAll: true as const }),
-    ...(abandons !== undefined && { abandons }),
-    ...(sentAt !== undefined && { sentAt }),
-  };
+  const batch = describeBatch(target, typeof uploaded === "object" ? uploaded.sentAt : undefined);
   const received = { receivedAt: deps.clock.now(), removed: false, batch };
-  const file = { id, nominationId, slot, ...received, ...inspection };
-  return destination.addFile(await countOvertakenBatch(deps, file, destination.files), replaces);
+  return destination.addFile({ id, nominationId, slot, ...received, ...inspection });
 }
 
 /** Maps the malware scan's verdict to a reason for refusing the file unopened; undefined if it may be opened. */

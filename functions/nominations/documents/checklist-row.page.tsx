@@ -5,6 +5,7 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { dossierMessages } from "../dossier/dossier.messages.ts";
 import { filesMessages } from "./files.messages.ts";
+import type { UploadStatus } from "./files.rules.ts";
 import type { RowState } from "./rows.rules.ts";
 
 /** The card that holds the rows. The script reveals the hint, because dropping a file needs it. */
@@ -27,11 +28,14 @@ type RowProps = {
   readonly isOpen?: boolean;
   /** The row holds only hints and one button, which a wide screen shows beside them. */
   readonly isBrief?: boolean;
+  /** The page was loaded to wait for this row's upload. */
+  readonly takesFocus?: boolean;
   readonly children?: Child;
 };
 
 /** One thing that a dossier needs. It folds once it is complete. */
-export function ChecklistRow({ id, title, state, summary, isOpen = false, isBrief = false, children }: RowProps) {
+export function ChecklistRow(props: RowProps) {
+  const { id, title, state, summary, isOpen = false, isBrief = false, takesFocus = false, children } = props;
   const { states, checking } = dossierMessages[usePageContext().language];
   const heading = (
     <>
@@ -52,7 +56,7 @@ export function ChecklistRow({ id, title, state, summary, isOpen = false, isBrie
         </details>
       ) : (
         <div class={isBrief ? "is-brief" : undefined}>
-          <header>
+          <header {...(takesFocus && { role: "status", tabindex: -1, autofocus: true })}>
             {heading}
             <span class="tag">{state === "checking" ? checking : states[state]}</span>
           </header>
@@ -81,11 +85,13 @@ function Mark({ state }: Pick<RowProps, "state">) {
 
 type SlotRowProps = Pick<RowProps, "children" | "isOpen" | "state"> & {
   readonly entry: SlotEntry;
+  readonly status: UploadStatus;
   /** Defaults to the names of its files. */
   readonly summary?: string | undefined;
 };
 
-export function SlotRow({ entry: { slot, files, refused, reasons }, summary, isOpen = false, ...row }: SlotRowProps) {
+export function SlotRow({ entry, status, summary, isOpen = false, ...row }: SlotRowProps) {
+  const { slot, files, refused, reasons, unfinished } = entry;
   const { language } = usePageContext();
   const hasWarning = files.some(({ type }) => type === "heic");
   return (
@@ -95,7 +101,8 @@ export function SlotRow({ entry: { slot, files, refused, reasons }, summary, isO
       isOpen={isOpen || hasWarning}
       title={slots[slot][language]}
       summary={summary ?? files.map(({ name }) => name).join(", ")}
-      isBrief={[files, refused, reasons].every((list) => list.length === 0)}
+      takesFocus={status.refresh?.slot === slot}
+      isBrief={!unfinished && [files, refused, reasons].every((list) => list.length === 0)}
     />
   );
 }

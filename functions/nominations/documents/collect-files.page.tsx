@@ -43,15 +43,18 @@ export function CollectFilesPage(props: Props) {
   const { pageInfo, uploadStatus, removal } = props;
   const messages = filesMessages[language];
   const isComplete = countMissingDocuments(props.slots) === 0 && countDocumentsToFix(props.slots) === 0;
+  const progress = formatProgress(props, language);
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus.refresh}>
-      <PendingUploads status={uploadStatus} />
+      <PendingUploads status={uploadStatus} hasRows />
       <RemovalNotice removal={removal} uploadUrl={pageInfo.uploadUrl} />
       {props.isReuseRefused && <ReuseRefusedNotice />}
       <PageHead title={messages.title} caption={pageInfo.over} lead={pageInfo.lead} />
-      <p>
-        <strong>{formatProgress(props, language)}</strong>
-      </p>
+      {progress !== undefined && (
+        <p>
+          <strong>{progress}</strong>
+        </p>
+      )}
       <UploadExpiryNote />
       <ChecklistCard>
         {props.slots.map((entry) => (
@@ -70,14 +73,14 @@ export function CollectFilesPage(props: Props) {
 const countDocumentsToFix = (entries: readonly SlotEntry[]): number =>
   entries.filter(({ state, filled }) => state === "fix" || (state === "refused" && filled)).length;
 
-function formatProgress({ slots, uploadStatus }: Props, language: Language): string {
+function formatProgress({ slots, uploadStatus }: Props, language: Language): string | undefined {
   const messages = filesMessages[language];
   const missing = countMissingDocuments(slots);
   if (missing > 0) return messages.stillMissing(missing);
   const toFix = countDocumentsToFix(slots);
   if (toFix > 0) return messages.stillToFix(toFix);
   const isChecking = uploadStatus.pending.length > 0 || uploadStatus.refresh !== undefined;
-  return isChecking ? messages.checking : messages.complete;
+  return isChecking ? undefined : messages.complete;
 }
 
 function ListSlot({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
@@ -88,16 +91,18 @@ function ListSlot({ entry, ...props }: Props & { readonly entry: SlotEntry }) {
   const offer = props.reuseOffers.find(({ slot }) => slot === entry.slot);
   const state = getSlotRowState(entry, uploadStatus);
   return (
-    <SlotRow entry={entry} state={state} isOpen={entry.slot === openSlot}>
+    <SlotRow entry={entry} status={uploadStatus} state={state} isOpen={entry.slot === openSlot}>
       <SlotFiles
         uploadUrl={pageInfo.uploadUrl}
         entry={entry}
         forms={slotForms}
         received={received}
-        isChecking={state === "checking"}
+        status={uploadStatus}
       />
       {slotForms && offer && <ReuseForm uploadUrl={pageInfo.uploadUrl} named={named} offer={offer} />}
-      {slotForms && <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} />}
+      {slotForms && (
+        <SlotUploads uploadUrl={pageInfo.uploadUrl} entry={entry} forms={slotForms} status={uploadStatus} />
+      )}
     </SlotRow>
   );
 }

@@ -5,13 +5,16 @@ import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { NominationUpdate } from "../dossier/editing.rules.ts";
+import { acceptVersion, dropVersion } from "./pages/finish.rules.ts";
 import { remainingSlotCapacity } from "./pages/limits.rules.ts";
-import { insertIntoSlot, movePage, removePage, restorePage } from "./pages/pages.rules.ts";
+import { insertIntoSlot, movePage, restorePage } from "./pages/pages.rules.ts";
 import {
   asRemoved,
-  findUnfinishedPaper,
-  finishPaper,
+  hasPage,
+  isHeld,
+  listHeldVersions,
   pagesOf,
+  splitAtReplacement,
   type UnfinishedPaper,
 } from "./pages/unfinished.rules.ts";
 
@@ -22,10 +25,9 @@ export const addCheckedFile = (
   nomination: Nomination,
   files: readonly DossierFile[],
   file: DossierFile,
-  replaces?: string,
 ): NominationFilesUpdate => ({
   after: { ...nomination, updatedAt: file.receivedAt },
-  files: insertIntoSlot(files, file, replaces),
+  files: insertIntoSlot(files, file),
   events: [{ ...toFileEvent(file), at: file.receivedAt, actor: { kind: "system" } }],
 });
 
@@ -71,18 +73,20 @@ export function parseFileEdit(
 export const isBasicEdit = (form: URLSearchParams): boolean => form.has("remove") || form.has("finish");
 
 /**
- * Parses the edits that every page with uploads takes: `remove={id}`, and `finish={id}` for the unfinished document
- * that has this page. With `keep=old`, that discards the replacement instead.
+ * Parses the edits that every page with uploads takes: `remove={id}`, and `finish={id}` for the unfinished version
+ * that has this page. With `keep=old`, that drops the version instead. A removed file keeps its record, because
+ * earlier versions of a dossier show it.
  */
 export function parseBasicEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
   const file = files.find(({ id }) => id === (form.get("remove") ?? form.get("finish")));
   if (!file || file.removed) return undefined;
-  if (form.has("remove")) return { kind: "file-removed", file, changed: removePage(files, file) };
+  if (form.has("remove")) return { kind: "file-removed", file, changed: [asRemoved(file)] };
 
-  const paper = findUnfinishedPaper(files, file.slot);
-  if (!paper?.arrived.some(({ id }) => id === file.id)) return undefined;
-  if (form.get("keep") !== "old") return { kind: "file-finished", file, changed: finishPaper(paper) };
-  return paper.old.length > 0 ? { kind: "file-removed", file, changed: paper.arrived.map(asRemoved) } : undefined;
+  const version = splitAtReplacement(listHeldVersions(files, file.slot)).open.find((one) => hasPage(one, file));
+  if (!version) return undefined;
+  return form.get("keep") === "old"
+    ? { kind: "file-removed", file, changed: dropVersion(files, version) }
+    : { kind: "file-finished", file, changed: acceptVersion(files, version) };
 }
 
 /** The removal is hashed and cannot be undone, so the page comes back as a new record of the same bytes. */
@@ -103,9 +107,7 @@ function restoreFile(
 
 /** A generated document may have been removed because its text changed, so it is confirmed anew instead. */
 function isRestorable(files: readonly DossierFile[], file: DossierFile): file is AcceptedFile {
-  if (file.state !== "accepted" || !file.removed || file.held || file.confirmed) return false;
-  // It was a page of an unfinished replacement, and would come back among the old pages.
-  if (file.batch?.replacesAll && file.expected !== undefined) return false;
+  if (file.state !== "accepted" || !file.removed || isHeld(file) || file.confirmed) return false;
   const pages = pagesOf(files, file.slot);
   const hasOtherInPlace = pages.some(
     ({ confirmed, sha256, name }) => confirmed ?? (sha256 === file.sha256 && name === file.name),
@@ -172,8 +174,10 @@ export type UploadStatus = {
   readonly late: readonly UnrecordedUpload[];
   /** The documents that lack files, which no act may send on. */
   readonly unfinished: readonly UnfinishedPaper[];
-  /** Set for the first seconds after an upload, while the page reloads itself. */
-  readonly refresh: { readonly seconds: number; readonly to: string } | undefined;
+  /** The script asks for the page in the middle of an upload, to renew a form that the page may since have hidden. */
+  readonly isRenewal: boolean;
+  /** Set for the first seconds after an upload to `slot`, while the page reloads itself. */
+  readonly refresh: { readonly seconds: number; readonly to: string; readonly slot: string | null } | undefined;
 };
 
 /** Whether an act that closes the record must be refused for its uploads. */
@@ -215,7 +219,7 @@ export function planRefresh(
   if (!Number.isInteger(poll) || poll >= maxPolls || findJustReceived(query, files).length > 0) return undefined;
   const next = new URLSearchParams(query);
   next.set("look", String(poll + 1));
-  return { seconds: 2, to: `${path}?${next.toString()}` };
+  return { seconds: 2, to: `${path}?${next.toString()}`, slot: query.get("sent") };
 }
 
 /** Names an upload for its download. Units name their files alike, so the dossier's reference comes first. */

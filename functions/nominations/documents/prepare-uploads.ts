@@ -30,7 +30,6 @@ export async function prepareUploads(
     uploadStatus: await loadUploadStatus(deps, request, { ownerId, files, isOpen: true }),
     received: findJustReceived(query, files),
     removal: findRemoval(query, files),
-    isRenewal: query.has("renew"),
     openSlot: findOpenSlot(query, target.slots),
     forms: await signUploadForms(deps, target, query.get("replace")),
   };
@@ -38,7 +37,8 @@ export async function prepareUploads(
 
 /**
  * Signs the upload forms, without any network call. A replacement form is created only if the user asked for it
- * (`?replace={file id or slot}`) or the document was returned, which keeps the page small.
+ * (`?replace={file id or slot}`) or the document was returned or is unfinished, which keeps the page small. An
+ * unfinished one always has the form that adds files, because its gaps use that.
  */
 export const signUploadForms = (
   deps: Pick<Deps, "files" | "publicUrl">,
@@ -56,7 +56,7 @@ export const signUploadForms = (
           replaces,
           capacity: remainingSlotCapacity(files, slot, replaces),
         }))
-        .filter(({ capacity }) => capacity > 0)
+        .filter(({ capacity, replaces }) => capacity > 0 || (entry.unfinished !== undefined && replaces === undefined))
         .map(async (target) => ({
           ...target,
           form: await deps.files.createUploadForm(id, slot, returnTo, target.replaces),
@@ -72,7 +72,7 @@ export function takesFiles({ byScale }: SlotEntry): boolean {
 function replacementTarget(entry: SlotEntry, toReplace: string | null): string | undefined {
   const { slot, files, several, state, unfinished } = entry;
   const page = files.find(({ id }) => id === toReplace);
-  if (page) return page.id;
-  const replacesAll = toReplace === slot || state === "fix";
-  return replacesAll && !several && (files.length > 0 || unfinished) ? "all" : undefined;
+  if (page && !unfinished) return page.id;
+  const isAskedFor = files.length > 0 && (toReplace === slot || state === "fix");
+  return !several && (isAskedFor || unfinished) ? "all" : undefined;
 }

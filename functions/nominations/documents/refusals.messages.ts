@@ -2,11 +2,12 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { maxFilesPerDocument, maxFilesPerDossier, maxEvidenceFiles } from "#schemas/files/dossier.ts";
 import type { FileRefusalReason } from "#schemas/files/inspection.ts";
 import type { Language } from "#schemas/primitives.ts";
+import type { LostPlaceReason } from "./pages/arrival.rules.ts";
 
 /** Why a file was refused, and what the user can do about it. */
 type FileRefusalText = { readonly why: string; readonly next: string };
 type SignatureReason = "changed-after-signing" | "unreadable-signature" | "other-paper";
-type PlacementReason = "too-many-files" | "dossier-full" | "discarded-version";
+type PlacementReason = "too-many-files" | "dossier-full" | LostPlaceReason;
 type Reasons = Readonly<
   Record<FileRefusalReason | SignatureReason | PlacementReason | "not-a-scan" | "web-page", FileRefusalText>
 >;
@@ -115,8 +116,16 @@ const reasons = defineMessages<Reasons>({
       next: "Bỏ bớt một tệp cũ rồi gửi lại tệp này.",
     },
     "discarded-version": {
-      why: "Tệp này thuộc một bản đã bị bỏ hoặc thay trước khi tệp tới, nên không trang nào của bản đó được lưu.",
-      next: "Nếu vẫn muốn dùng bản đó, hãy thay giấy này lần nữa và gửi lại đủ các trang.",
+      why: "Tệp này được gửi cho một trang hoặc một bản đã bị bỏ, đã bị thay hoặc đang được thay, nên không được lưu.",
+      next: "Hãy xem giấy này hiện có những trang nào, rồi gửi lại nếu vẫn cần.",
+    },
+    "page-taken": {
+      why: "Chỗ của trang này đã có tệp khác, hoặc giấy đã được xác nhận là đủ mà không có trang này.",
+      next: "Hãy xem giấy này hiện có những trang nào, rồi gửi lại nếu vẫn cần.",
+    },
+    "same-page": {
+      why: "Tệp này đã là một trang khác của bản đang gửi.",
+      next: "Hãy chọn tệp của trang còn thiếu.",
     },
     "dossier-full": {
       why: `Hồ sơ đã đủ ${maxFilesPerDossier} tệp.`,
@@ -226,8 +235,16 @@ const reasons = defineMessages<Reasons>({
       next: "Remove an older one, then send this one again.",
     },
     "discarded-version": {
-      why: "This file’s version was dropped or replaced before the file arrived, so none of its pages is kept.",
-      next: "If you still want that version, replace the document again and send all its pages.",
+      why: "This file was sent for a page or a version that has been dropped or replaced, or is being replaced, so it was not saved.",
+      next: "Look at the pages that the document has now, and send the file again if it is still needed.",
+    },
+    "page-taken": {
+      why: "Another file has taken this page’s place, or the document was called complete without this page.",
+      next: "Look at the pages that the document has now, and send the file again if it is still needed.",
+    },
+    "same-page": {
+      why: "This file is already another page of the version being sent.",
+      next: "Choose the file of the missing page.",
     },
     "dossier-full": {
       why: `The dossier already has ${maxFilesPerDossier} files.`,

@@ -3,14 +3,17 @@ import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { UploadForm } from "#functions/platform/components/forms/upload-form.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { RefusedFile, SlotEntry } from "../dossier/checklist.rules.ts";
 import { ReturnReasonsNotice } from "../dossier/view/dossier-parts.page.tsx";
 import { filesMessages } from "./files.messages.ts";
-import { isDisplayablePhoto, type Removal } from "./files.rules.ts";
+import { isDisplayablePhoto, type Removal, type UploadStatus } from "./files.rules.ts";
+import { UnfinishedVersion } from "./pending/unfinished.page.tsx";
 import { describeFileRefusal } from "./refusals.messages.ts";
 import { ReturnElsewhereNotice } from "./reuse/reuse.page.tsx";
+import { offersControls } from "./rows.rules.ts";
 import type { SlotUploadForm } from "./slot-uploads.page.tsx";
 
 type Props = {
@@ -23,14 +26,16 @@ type Props = {
 
 type SlotFilesProps = Props & {
   readonly received: readonly DossierFile[];
-  /** The files that seem to be missing may be among those being checked. */
-  readonly isChecking: boolean;
+  readonly status: UploadStatus;
 };
 
-/** Renders a slot's return reasons, its refused uploads and its files. The latest upload's outcome takes the focus. */
-export function SlotFiles({ received, isChecking, ...props }: SlotFilesProps) {
-  const { uploadUrl, entry } = props;
-  const unfinished = isChecking ? undefined : entry.unfinished;
+/**
+ * Renders a slot's return reasons, its refused uploads, its unfinished version and its files. The latest upload's
+ * outcome takes the focus.
+ */
+export function SlotFiles({ received, status, ...props }: SlotFilesProps) {
+  const { uploadUrl, entry, forms } = props;
+  const { slot, unfinished } = entry;
   const messages = filesMessages[usePageContext().language];
   const isNew = (file: DossierFile) => received.some(({ id }) => id === file.id);
   const justRefused = entry.refused.find(isNew);
@@ -41,27 +46,47 @@ export function SlotFiles({ received, isChecking, ...props }: SlotFilesProps) {
       {entry.refused.map((file) => (
         <FileRefusalNotice uploadUrl={uploadUrl} file={file} takesFocus={file === justRefused} />
       ))}
-      {unfinished && (
-        <p>
-          <strong>{messages.unfinished.count(unfinished.arrived.length, unfinished.missing)}</strong>{" "}
-          {unfinished.old.length > 0 && messages.unfinished.oldStays}
-        </p>
-      )}
-      {!justRefused && !entry.unfinished && entry.files.some(isNew) && (
+      {status.refresh && <CheckedFiles status={status} slot={slot} />}
+      <UnfinishedVersion
+        status={status}
+        slot={slot}
+        action={uploadUrl}
+        filesUrl={uploadUrl}
+        form={forms?.find(({ replaces }) => replaces === undefined)?.form}
+      />
+      {!justRefused && !unfinished && entry.files.some(isNew) && (
         <Notice kind="done" title={messages.received} takesFocus>
           <p>{messages.receivedNext}</p>
         </Notice>
       )}
+      {unfinished && entry.files.length > 0 && (
+        <h3>
+          {unfinished.old.length === entry.files.length ? messages.unfinished.oldVersion : messages.unfinished.present}
+        </h3>
+      )}
       {entry.files.length > 0 && (
         <FileList>
           {entry.files.map((file) => (
-            <PageRow {...props} file={file} />
+            <PageRow {...props} file={file} isEditable={offersControls(status, slot)} />
           ))}
         </FileList>
       )}
     </>
   );
 }
+
+/** Names the files of a row that says that it is being checked. */
+const CheckedFiles = ({ status, slot }: { readonly status: UploadStatus; readonly slot: Slot }) => (
+  <>
+    {status.pending
+      .filter((upload) => upload.slot === slot)
+      .map(({ id, name }) => (
+        <p class="as-typed" data-pending={id}>
+          {name}
+        </p>
+      ))}
+  </>
+);
 
 function formatFilePosition(entry: SlotEntry, file: AcceptedFile, language: Language) {
   const { files, several } = entry;
@@ -70,25 +95,35 @@ function formatFilePosition(entry: SlotEntry, file: AcceptedFile, language: Lang
   return files.length > 1 ? (isPage ? pageOf : fileOf)(files.indexOf(file) + 1, files.length) : undefined;
 }
 
-function PageRow({ uploadUrl, entry, forms, file }: Props & { readonly file: AcceptedFile }) {
-  const { language } = usePageContext();
-  const messages = filesMessages[language];
-  const count = entry.files.length;
-  const number = entry.files.indexOf(file) + 1;
-  const replacement = forms?.find(({ replaces }) => replaces === file.id);
-  const row = { uploadUrl, file };
+type PageProps = Props & { readonly file: AcceptedFile };
+
+function PageRow({ isEditable, ...props }: PageProps & { readonly isEditable: boolean }) {
+  const { uploadUrl, entry, file } = props;
   return (
     <FileRow
       id={file.id}
       name={file.name}
       href={`${uploadUrl}/${file.id}`}
-      slot={formatFilePosition(entry, file, language)}
+      slot={formatFilePosition(entry, file, usePageContext().language)}
       bytes={file.size}
       pages={file.pages ?? undefined}
       thumbnail={file.thumbnail ?? photoAsThumbnail(file, uploadUrl)}
       turned={file.turned}
       isReplaceable
     >
+      {isEditable ? <PageControls {...props} /> : undefined}
+    </FileRow>
+  );
+}
+
+function PageControls({ uploadUrl, entry, forms, file }: PageProps) {
+  const messages = filesMessages[usePageContext().language];
+  const count = entry.files.length;
+  const number = entry.files.indexOf(file) + 1;
+  const replacement = forms?.find(({ replaces }) => replaces === file.id);
+  const row = { uploadUrl, file };
+  return (
+    <>
       <div class="file-acts">
         {number > 1 && <MoveButton {...row} to={number - 1} act={messages.moveUp} />}
         {number < count && <MoveButton {...row} to={number + 1} act={messages.moveDown} />}
@@ -115,7 +150,7 @@ function PageRow({ uploadUrl, entry, forms, file }: Props & { readonly file: Acc
           isPage
         />
       )}
-    </FileRow>
+    </>
   );
 }
 

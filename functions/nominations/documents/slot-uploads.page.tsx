@@ -5,7 +5,9 @@ import { type Slot, slots } from "#schemas/catalogue/documents/slots.ts";
 import { maxFilesPerDossier } from "#schemas/files/dossier.ts";
 import type { SlotEntry } from "../dossier/checklist.rules.ts";
 import { filesMessages } from "./files.messages.ts";
+import type { UploadStatus } from "./files.rules.ts";
 import { maxFilesInSlot } from "./pages/limits.rules.ts";
+import { offersControls } from "./rows.rules.ts";
 
 export type SlotUploadForm = {
   readonly slot: Slot;
@@ -20,6 +22,7 @@ type Props = {
   readonly uploadUrl: string;
   readonly entry: SlotEntry;
   readonly forms: readonly SlotUploadForm[];
+  readonly status: UploadStatus;
   /** Whether this slot's upload button is the page's primary button. */
   readonly isNext?: boolean;
 };
@@ -27,23 +30,34 @@ type Props = {
 /** Renders the upload forms below a slot's files: add pages, and replace the whole document. */
 export function SlotUploads(props: Props) {
   const { language } = usePageContext();
-  const { uploadUrl, entry, forms } = props;
+  const { uploadUrl, entry, forms, status } = props;
   const { slot, files, several } = entry;
   const messages = filesMessages[language];
-  const replace = forms.find(({ replaces }) => replaces === "all");
+  const target = forms.find(({ replaces }) => replaces === "all");
+  const replace = target && (
+    <SlotUpload
+      name={`${slot}-all`}
+      label={slots[slot][language]}
+      chooseLabel={messages.replaceAll}
+      target={target}
+      submitLabel={messages.replaceAll}
+    />
+  );
+  if (!offersControls(status, slot))
+    return replace ? (
+      <>
+        {replace}
+        <p class="hint">{messages.unfinished.restartHint(files.length)}</p>
+      </>
+    ) : null;
+
   // Only the officer knows whether a returned paper lacks a page or needs replacing.
   if (replace)
     return (
       <>
         <div class="either">
           <AddFiles {...props} isNext={false} />
-          <SlotUpload
-            name={`${slot}-all`}
-            label={slots[slot][language]}
-            chooseLabel={messages.replaceAll}
-            target={replace}
-            submitLabel={messages.replaceAll}
-          />
+          {replace}
         </div>
         <p class="hint">{messages.replaceAllHint(files.length)}</p>
       </>

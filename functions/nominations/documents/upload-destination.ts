@@ -17,8 +17,7 @@ import { changeSignedMinutes } from "./change-signed-minutes.ts";
 import { addToDecision, addToReplacement } from "./decision-copy.ts";
 import { addToEarlierAward } from "./earlier-award-scan.ts";
 import { addCheckedFile } from "./files.rules.ts";
-import { discardedVersionReason, needsDiscardNotice } from "./pages/batches.rules.ts";
-import { exceededFileLimit } from "./pages/limits.rules.ts";
+import { refuseIfUnfit } from "./pages/limits.rules.ts";
 import { insertIntoSlot } from "./pages/pages.rules.ts";
 
 type DestinationDeps = Pick<
@@ -31,7 +30,7 @@ type UploadDestination = {
   readonly files: readonly DossierFile[];
   /** The paper whose signed copy the upload should be. */
   readonly drawn?: ProvinceSubmission["drawn"];
-  readonly addFile: (file: DossierFile, replaces?: string) => Promise<FileCheckResult>;
+  readonly addFile: (file: DossierFile) => Promise<FileCheckResult>;
 };
 
 /**
@@ -86,7 +85,7 @@ async function loadEarlierAwardDestination(deps: DestinationDeps, id: Id): Promi
 async function loadListDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
   const list = await deps.peopleLists.find(id);
   if (!list || !takesFiles(list)) return undefined;
-  return { files: await deps.peopleLists.listFiles(id), addFile: (file, replaces) => addToList(deps, file, replaces) };
+  return { files: await deps.peopleLists.listFiles(id), addFile: (file) => addToList(deps, file) };
 }
 
 async function loadSubmissionDestination(
@@ -99,7 +98,7 @@ async function loadSubmissionDestination(
   return {
     files: await deps.submissions.listFiles(id),
     ...(slot === submissionSlots.signed && { drawn: submission.drawn }),
-    addFile: (file, replaces) => addToSubmission(deps, file, replaces),
+    addFile: (file) => addToSubmission(deps, file),
   };
 }
 
@@ -118,7 +117,7 @@ async function loadSignedMinutesDestination(deps: DestinationDeps, id: Id): Prom
 async function loadDossierDestination(deps: DestinationDeps, id: Id): Promise<UploadDestination | undefined> {
   const dossier = await deps.nominations.findWithFiles(id);
   if (!dossier || !isEditable(dossier.nomination)) return undefined;
-  return { files: dossier.files, addFile: (file, replaces) => addToDossier(deps, file, replaces) };
+  return { files: dossier.files, addFile: (file) => addToDossier(deps, file) };
 }
 
 async function loadAnswerDestination(
@@ -134,14 +133,14 @@ async function loadAnswerDestination(
       const isThis = (other: DossierFile) => other.id === file.id;
       const saved = await nominations.changeAnswerFiles(id, question, (files) => {
         const existing = files.find(isThis);
-        return existing ? [existing] : insertIntoSlot(files, refuseIfUnfit(file, files, undefined));
+        return existing ? [existing] : insertIntoSlot(files, refuseIfUnfit(files, file));
       });
       return { outcome: saved.find(isThis)?.state ?? "ignored" };
     },
   };
 }
 
-function addToDossier(deps: Pick<Deps, "nominations">, file: DossierFile, replaces?: string): Promise<FileCheckResult> {
+function addToDossier(deps: Pick<Deps, "nominations">, file: DossierFile): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
     const dossier = await deps.nominations.findWithFiles(file.nominationId);
     if (!dossier || !isEditable(dossier.nomination)) return { outcome: "ignored" };
@@ -150,18 +149,14 @@ function addToDossier(deps: Pick<Deps, "nominations">, file: DossierFile, replac
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
 
-    const toSave = refuseIfUnfit(file, files, replaces);
-    const change = addCheckedFile(nomination, files, toSave, replaces);
+    const toSave = refuseIfUnfit(files, file);
+    const change = addCheckedFile(nomination, files, toSave);
     await saveEdit(deps, { before: nomination, ...change });
     return { outcome: toSave.state };
   });
 }
 
-function addToList(
-  { peopleLists }: Pick<Deps, "peopleLists">,
-  file: DossierFile,
-  replaces?: string,
-): Promise<FileCheckResult> {
+function addToList({ peopleLists }: Pick<Deps, "peopleLists">, file: DossierFile): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
     const list = await peopleLists.find(file.nominationId);
     if (!list || !takesFiles(list)) return { outcome: "ignored" };
@@ -170,8 +165,8 @@ function addToList(
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
 
-    const toSave = refuseIfUnfit(file, files, replaces);
-    await peopleLists.save(list, insertIntoSlot(files, toSave, replaces));
+    const toSave = refuseIfUnfit(files, file);
+    await peopleLists.save(list, insertIntoSlot(files, toSave));
     return { outcome: toSave.state };
   });
 }
@@ -179,11 +174,7 @@ function addToList(
 const acceptsUpload = (submission: ProvinceSubmission, slot: Slot): boolean =>
   slot === submissionSlots.answer ? awaitsAnswer(submission) : submission.state === "drawn";
 
-function addToSubmission(
-  { submissions }: Pick<Deps, "submissions">,
-  file: DossierFile,
-  replaces?: string,
-): Promise<FileCheckResult> {
+function addToSubmission({ submissions }: Pick<Deps, "submissions">, file: DossierFile): Promise<FileCheckResult> {
   return retryOnConflict(async () => {
     const submission = await submissions.find(file.nominationId);
     if (!submission || !acceptsUpload(submission, file.slot)) return { outcome: "ignored" };
@@ -194,8 +185,8 @@ function addToSubmission(
 
     // Once the submission is sent, its own files do not count towards the limits of the answer's scan.
     const counted = files.filter(({ slot }) => submission.state === "drawn" || slot === file.slot);
-    const toSave = refuseIfUnfit(file, counted, replaces);
-    await submissions.save(submission, insertIntoSlot(files, toSave, replaces));
+    const toSave = refuseIfUnfit(counted, file);
+    await submissions.save(submission, insertIntoSlot(files, toSave));
     return { outcome: toSave.state };
   });
 }
@@ -209,7 +200,7 @@ function addToMeeting({ sessions }: Pick<Deps, "sessions">, file: DossierFile): 
     const existing = files.find(({ id }) => id === file.id);
     if (existing) return { outcome: existing.state };
 
-    const toSave = refuseIfUnfit(file, files, undefined);
+    const toSave = refuseIfUnfit(files, file);
     await sessions.saveMeeting(meeting, { files: insertIntoSlot(files, toSave) });
     return { outcome: toSave.state };
   });
@@ -218,27 +209,7 @@ function addToMeeting({ sessions }: Pick<Deps, "sessions">, file: DossierFile): 
 async function addToSignedMinutes(deps: Pick<Deps, "sessions">, file: DossierFile): Promise<FileCheckResult> {
   const isThis = ({ id }: DossierFile) => id === file.id;
   const saved = await changeSignedMinutes(deps, file.nominationId, (files) =>
-    files.some(isThis) ? [] : insertIntoSlot(files, refuseIfUnfit(file, files, undefined)),
+    files.some(isThis) ? [] : insertIntoSlot(files, refuseIfUnfit(files, file)),
   );
   return { outcome: saved.find(isThis)?.state ?? "ignored" };
-}
-
-/** Turns a file that would exceed a limit, or that belongs to a discarded version, into a refused file. */
-function refuseIfUnfit(file: DossierFile, files: readonly DossierFile[], replaces: string | undefined): DossierFile {
-  if (file.state === "refused") return file;
-  const reason = needsDiscardNotice(files, file) ? discardedVersionReason : exceededFileLimit(files, file, replaces);
-  if (reason === undefined) return file;
-  return {
-    id: file.id,
-    nominationId: file.nominationId,
-    slot: file.slot,
-    name: file.name,
-    size: file.size,
-    receivedAt: file.receivedAt,
-    ...(file.batch && { batch: file.batch }),
-    removed: false,
-    state: "refused",
-    reason,
-    details: [],
-  };
 }

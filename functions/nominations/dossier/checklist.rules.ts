@@ -202,7 +202,7 @@ function buildSlotEntry(
   const slotFiles = allFiles.filter((file) => file.slot === slot && !file.removed);
   const files = currentFiles(slotFiles);
   const refused = slotFiles.filter((file) => file.state === "refused");
-  const unfinished = findUnfinishedPaper(slotFiles, slot);
+  const unfinished = findUnfinishedPaper(allFiles, slot);
   const isCovered = required && files.length === 0 && hasWholeScan(allFiles);
 
   const reasons = selectReasons(nomination.openReasons ?? [], slot);

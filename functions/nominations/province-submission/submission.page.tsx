@@ -9,14 +9,19 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { type PageContext, pagePathname } from "#functions/platform/pure/page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
+import { parseUploadKey } from "#schemas/files/upload-key.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import { isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
+import { filesMessages } from "../documents/files.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { maxFilesInSlot } from "../documents/pages/limits.rules.ts";
 import { PendingUploads } from "../documents/pending/pending-uploads.page.tsx";
+import { UnfinishedVersion } from "../documents/pending/unfinished.page.tsx";
 import { describeFileRefusal } from "../documents/refusals.messages.ts";
+import { offersControls } from "../documents/rows.rules.ts";
 import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
 import { citeSubmission, submissionSlots, type UploadPart, uploadsOfPart } from "./province-submission.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
@@ -68,14 +73,15 @@ export function SubmissionLayout(props: LayoutProps) {
   );
 }
 
-type PartProps = SubmissionProps & { readonly part: UploadPart };
+type PartProps = SubmissionProps & { readonly part: UploadPart; readonly uploadStatus?: UploadStatus | undefined };
 
 /** Renders the uploads of one part, removable until they are sent or recorded. */
 export function Files(props: PartProps) {
   const pageContext = usePageContext();
   const { submission, files, part } = props;
   const uploads = uploadsOfPart(files, part);
-  const isEditable = submission.state === "drawn" || part === "answer";
+  const isOpen = submission.state === "drawn" || part === "answer";
+  const isEditable = isOpen && offersControls(props.uploadStatus, submissionSlots[part]);
   return uploads.length === 0 ? null : (
     <FileList>
       {uploads.map(({ id, name, size, pages, thumbnail }) => (
@@ -120,7 +126,8 @@ type UploadsProps = PartProps & {
 };
 
 export function Uploads(props: UploadsProps) {
-  const { language } = usePageContext();
+  const pageContext = usePageContext();
+  const { language } = pageContext;
   const { part, texts, errors } = props;
   const { why: tooMany } = describeFileRefusal("too-many-files", language);
   return (
@@ -132,17 +139,34 @@ export function Uploads(props: UploadsProps) {
         {errors.map(({ message }) => (
           <p class="field-error">{message}</p>
         ))}
-        <UploadForm
-          name={part}
-          label={texts.title}
-          accept={scanTypes}
+        <UnfinishedVersion
+          status={props.uploadStatus}
+          slot={submissionSlots[part]}
+          action={pagePathname(pageContext)}
           form={props.uploadForm}
-          submitLabel={texts.act}
-          several={{ max: maxFilesInSlot(submissionSlots[part]), tooMany }}
-        />
+          accept={scanTypes}
+        >
+          <UploadForm
+            name={part}
+            label={texts.title}
+            chooseLabel={formatReplacement(props, language)}
+            accept={scanTypes}
+            form={props.uploadForm}
+            submitLabel={texts.act}
+            several={{ max: maxFilesInSlot(submissionSlots[part]), tooMany }}
+          />
+        </UnfinishedVersion>
       </div>
     </section>
   );
+}
+
+/** The form of a signed copy can replace what is there, and then says so. */
+function formatReplacement({ uploadForm, files, part }: UploadsProps, language: Language): string | undefined {
+  const { replaces } = parseUploadKey(uploadForm.fields["key"] ?? "") ?? {};
+  if (replaces === undefined || uploadsOfPart(files, part).length === 0) return undefined;
+  const replaced = files.find(({ id }) => id === replaces);
+  return replaced ? filesMessages[language].replaceNamed(replaced.name) : filesMessages[language].replaceAll;
 }
 
 export function CertificatesLinks(props: SubmissionProps) {

@@ -6,6 +6,16 @@ const jpegQuality = 0.8;
 
 const isJpeg = async (file) => new Uint8Array(await file.slice(0, 3).arrayBuffer()).join() === "255,216,255";
 
+const isReadable = async (file) => {
+  try {
+    await file.slice(0, 1).arrayBuffer();
+    return true;
+  } catch (error) {
+    if (error instanceof DOMException) return false;
+    throw error;
+  }
+};
+
 /** Returns the photo upright, because its copy has no Exif data. */
 const decodePhoto = async (file) => {
   try {
@@ -202,9 +212,17 @@ const createBatchId = () =>
 /** A picker returns new objects, and a cloud drive new time stamps. */
 const isSameFile = (a, b) => a.name === b.name && a.size === b.size;
 
+/** The key of a gap's form ends with the gap's first page: `/{index}/of/{size}/{batch id}`. */
+const gapEnding = /\/(\d+)\/of\/(\d+)\/([^/]+)$/;
+
+const readGap = (key) => {
+  const [, first, size, id] = gapEnding.exec(key) ?? [];
+  return id && { id, size: Number(size), first: Number(first) };
+};
+
 document.querySelectorAll("form[data-upload]").forEach((form) => {
   const { atOnce, uploading, notShrunk, uploaded, silent, notSent, retry, unreadable } = form.dataset;
-  const { largest, tooLarge, maxFiles, tooMany, numbered } = form.dataset;
+  const { largest, tooLarge, empty, maxFiles, tooMany, numbered } = form.dataset;
   const input = form.querySelector("input[type=file]");
   const button = form.querySelector("button");
   const plainLabel = button.textContent;
@@ -223,6 +241,8 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   let batch;
   const prepared = new WeakMap();
   const unanswered = trackUnanswered(form);
+  // Read once, because a renewed form begins after the pages that have arrived.
+  const gap = readGap(form.elements.key.value);
 
   const showStatus = (text) => {
     form.append(status);
@@ -272,8 +292,8 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     const fields = new FormData(form);
     fields.set("file", content);
     // By these the server orders the pages, counts the missing ones, and drops a second copy.
-    const suffix = `/${page.index}/of/${batch.pages.length}/${batch.id}${batch.abandons ? `/not/${batch.abandons}` : ""}`;
-    if (numbered !== undefined) fields.set("key", fields.get("key") + suffix);
+    const suffix = `/${page.index}/of/${batch.size}/${batch.id}${batch.abandons ? `/not/${batch.abandons}` : ""}`;
+    if (numbered !== undefined) fields.set("key", fields.get("key").replace(gapEnding, "") + suffix);
     // S3 metadata must be ASCII, and half a surrogate pair cannot be encoded.
     const name = Array.from(content.name).slice(-150).join("");
     fields.set("x-amz-meta-name", encodeURIComponent(name));
@@ -323,13 +343,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     }
   };
 
-  // S3 would reject such a file too, but only after the whole upload.
-  const findOversized = async (files) => {
+  // S3 would reject an empty or oversized file too, but only after the files before it, and without saying why.
+  const findFault = async (file) => {
+    if (!(await isReadable(file))) return unreadable;
+    if (file.size === 0) return empty;
     const isOversized = ({ size }) => size > Number(largest);
-    for (const file of files.filter(isOversized)) {
-      if (isOversized((await prepared.get(file))?.content ?? file)) return file;
-    }
-    return undefined;
+    return isOversized(file) && isOversized((await prepared.get(file))?.content ?? file) ? tooLarge : undefined;
   };
 
   const showOutcome = () => {
@@ -345,10 +364,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   const startBatch = (files) => {
     dropRequests();
+    const { id, size, first } = gap ?? { id: createBatchId(), size: files.length, first: 0 };
     // A renewed form would count the pages that have arrived as older files.
     batch = {
-      id: createBatchId(),
-      pages: files.map((file, index) => ({ file, index, isSent: false })),
+      id,
+      size,
+      pages: files.map((file, at) => ({ file, index: first + at, isSent: false })),
       abandons: unanswered.read(),
       returnTo: form.elements.success_action_redirect.value,
     };
@@ -358,7 +379,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     if (unanswered.isGivenUp()) startBatch(batch.pages.map(({ file }) => file));
     const { pages } = batch;
     for (const page of pages.filter(({ isSent }) => !isSent)) {
-      const count = pages.length > 1 ? ` (${page.index + 1}/${pages.length})` : "";
+      const count = batch.size > 1 ? ` (${page.index + 1}/${batch.size})` : "";
       showProgress(uploading + count);
       const upload = await prepared.get(page.file);
       if (!upload) return refuse(withUnsentNames(pages.length > 1 ? `${page.file.name}: ${unreadable}` : unreadable));
@@ -376,11 +397,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     showOutcome();
   };
 
-  // Choosing files of an interrupted batch again continues it, so that its other pages are not forgotten.
+  // Choosing all the files of an interrupted batch again continues it. Any other choice is a new batch.
   const adoptFiles = (files) => {
-    const places = files.map((file) => batch?.pages.find((page) => isSameFile(page.file, file)));
-    if (places.includes(undefined) || new Set(places).size < files.length) startBatch(files);
-    else places.forEach((page, index) => (page.file = files[index]));
+    const isRepeat =
+      batch?.pages.length === files.length && files.every((file, at) => isSameFile(batch.pages[at].file, file));
+    if (isRepeat) batch.pages.forEach((page, at) => (page.file = files[at]));
+    else startBatch(files);
   };
 
   const sendChosen = async () => {
@@ -394,8 +416,10 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
     showProgress(uploading);
     startPreparing(files);
     await saveMeritLine();
-    const oversized = await findOversized(files);
-    if (oversized) return refuse(files.length > 1 ? `${oversized.name}: ${tooLarge}` : tooLarge);
+    for (const file of files) {
+      const fault = await findFault(file);
+      if (fault) return refuse(files.length > 1 ? `${file.name}: ${fault}` : fault);
+    }
 
     adoptFiles(files);
     await sendBatch();
@@ -472,10 +496,11 @@ const acceptDrops = (hint) => {
 
 /** Finds what a page says about the upload that led to it. The checklist marks that itself. */
 const findOutcome = (slot) => {
-  const notice =
+  const marked =
     document.querySelector("[autofocus]") ??
-    document.querySelector("[data-pending], [data-unfinished]")?.closest(".notice");
-  if (notice) return notice;
+    document.querySelector("[data-pending]")?.closest(".notice") ??
+    [...document.querySelectorAll("[data-unfinished]")].find(({ dataset }) => dataset.unfinished === slot);
+  if (marked) return marked;
   // Other pages list a document's refusals and files above its form.
   const shown = [...document.querySelectorAll("main :is(.notice, .file, [name=success_action_redirect])")];
   const formAt = shown.findIndex(({ value }) => value?.includes?.(`sent=${slot}&`));

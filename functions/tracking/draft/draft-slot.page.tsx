@@ -27,8 +27,6 @@ export type DraftDocumentsProps = NominationView & {
   readonly forms: readonly SlotUploadForm[];
   readonly uploadStatus: UploadStatus;
   readonly received: readonly DossierFile[];
-  /** The script asks for the page in the middle of an upload, to renew its form. */
-  readonly isRenewal: boolean;
   readonly openSlot: Slot | undefined;
   readonly reuseOffers: readonly ReuseOffer[];
 };
@@ -50,7 +48,13 @@ export function DraftSlot(props: Props) {
   const offer = props.reuseOffers.find((one) => one.slot === slot);
 
   return (
-    <SlotRow entry={entry} state={state} summary={formatPoints(props, language)} isOpen={slot === openSlot}>
+    <SlotRow
+      entry={entry}
+      status={props.uploadStatus}
+      state={state}
+      summary={formatPoints(props, language)}
+      isOpen={slot === openSlot}
+    >
       {slot === "whole-dossier" && (
         <p class="hint">{whole.upload(nameScannedPapers(nomination.award, isScored, language))}</p>
       )}
@@ -60,7 +64,7 @@ export function DraftSlot(props: Props) {
         entry={entry}
         forms={selectForms(props)}
         received={received}
-        isChecking={state === "checking"}
+        status={props.uploadStatus}
       />
       {state === "listed" && <FromList {...props} />}
       {offer && state !== "listed" && !props.uploadStatus.refresh && (
@@ -80,11 +84,11 @@ function FromList({ nomination }: Props) {
   );
 }
 
-function selectForms({ entry, state, forms, uploadStatus, isRenewal }: Props): SlotUploadForm[] | undefined {
+function selectForms({ entry, state, forms, uploadStatus }: Props): SlotUploadForm[] | undefined {
   // The page reloads itself just after an upload, which would lose a chosen file.
-  if (uploadStatus.refresh || entry.byScale || entry.files[0]?.confirmed) return undefined;
+  if (uploadStatus.refresh || entry.byScale || (entry.files[0]?.confirmed && !entry.unfinished)) return undefined;
   // Without script, a second replacement would discard the first page of the new version.
-  const mayReplace = state !== "checking" || isRenewal;
+  const mayReplace = state !== "checking" || uploadStatus.isRenewal;
   return forms.filter(({ slot, replaces }) => slot === entry.slot && (mayReplace || replaces !== "all"));
 }
 
@@ -92,7 +96,7 @@ function selectForms({ entry, state, forms, uploadStatus, isRenewal }: Props): S
 function WaysToFill(props: Props) {
   const { nomination, files, entry, isNext } = props;
   const { language } = usePageContext();
-  if (!isGeneratedSlot(entry.slot)) return <Uploads {...props} />;
+  if (!isGeneratedSlot(entry.slot) || entry.unfinished) return <Uploads {...props} />;
   if (entry.state === "asked")
     return (
       <>
@@ -125,7 +129,13 @@ function Uploads(props: Props) {
   const { nomination, entry, isNext } = props;
   const forms = selectForms(props);
   return forms ? (
-    <SlotUploads uploadUrl={routes.nominationFiles(nomination.id)} entry={entry} forms={forms} isNext={isNext} />
+    <SlotUploads
+      uploadUrl={routes.nominationFiles(nomination.id)}
+      entry={entry}
+      forms={forms}
+      status={props.uploadStatus}
+      isNext={isNext}
+    />
   ) : null;
 }
 

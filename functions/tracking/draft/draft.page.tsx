@@ -60,7 +60,7 @@ export function DraftPage(props: Props) {
     <Layout title={nomination.nominee.name} width="board" script="upload" refresh={uploadStatus.refresh}>
       <ActionNotice {...props} />
       {props.press && <TimelyAttemptNotice {...props.press} />}
-      <PendingUploads status={uploadStatus} action={routes.nominationFiles(nomination.id)} />
+      <PendingUploads status={uploadStatus} action={routes.nominationFiles(nomination.id)} hasRows />
       <RemovalNotice removal={props.removal} uploadUrl={routes.nominationFiles(nomination.id)} />
       {props.isReuseRefused && <ReuseRefusedNotice />}
       <PageHead

@@ -1,6 +1,8 @@
 import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
+import { UnfinishedVersion } from "#functions/nominations/documents/pending/unfinished.page.tsx";
+import { offersControls } from "#functions/nominations/documents/rows.rules.ts";
 import { FileRefusalNotice } from "#functions/nominations/documents/slot-files.page.tsx";
 import type { RefusedFile } from "#functions/nominations/dossier/checklist.rules.ts";
 import { QuestionList } from "#functions/nominations/dossier/view/questions.page.tsx";
@@ -147,37 +149,42 @@ function AttachedFiles({ question, files, refused, status, capacity, form }: Att
   const { language } = pageContext;
   const messages = filesMessages[language];
   const { attach, attachAct, attached } = requestMessages[language];
+  const uploadUrl = `${pagePathname(pageContext)}?to=${question}`;
   if (status.refresh) return null;
 
   return (
     <>
       {refused.map((file) => (
-        <FileRefusalNotice uploadUrl={`${pagePathname(pageContext)}?to=${question}`} file={file} />
+        <FileRefusalNotice uploadUrl={uploadUrl} file={file} />
       ))}
       {files.map(({ id, name }) => (
         <form class="file-acts" method="post" action={pagePathname(pageContext)}>
           <CsrfField />
           <input type="hidden" name="to" value={question} />
           <StateTag shape="tick" text={name} />
-          <button class="plain" type="submit" name="remove" value={id}>
-            {messages.remove}
-            <span class="hidden"> – {name}</span>
-          </button>
+          {offersControls(status, "evidence") && (
+            <button class="plain" type="submit" name="remove" value={id}>
+              {messages.remove}
+              <span class="hidden"> – {name}</span>
+            </button>
+          )}
           <HeicNote name={name} isReplaceable />
         </form>
       ))}
       {files.length > 0 && <p class="hint">{attached}</p>}
-      {capacity > 0 ? (
-        <UploadForm
-          name={`answer-${question}`}
-          label={attach}
-          form={form}
-          submitLabel={attachAct}
-          several={{ max: capacity, tooMany: messages.tooMany(capacity) }}
-        />
-      ) : (
-        <p class="hint">{messages.full(files.length)}</p>
-      )}
+      <UnfinishedVersion status={status} slot="evidence" action={uploadUrl} form={form}>
+        {capacity > 0 ? (
+          <UploadForm
+            name={`answer-${question}`}
+            label={attach}
+            form={form}
+            submitLabel={attachAct}
+            several={{ max: capacity, tooMany: messages.tooMany(capacity) }}
+          />
+        ) : (
+          <p class="hint">{messages.full(files.length)}</p>
+        )}
+      </UnfinishedVersion>
     </>
   );
 }

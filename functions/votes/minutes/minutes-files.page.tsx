@@ -1,5 +1,9 @@
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
+import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
+import { isHeld } from "#functions/nominations/documents/pages/unfinished.rules.ts";
+import { UnfinishedVersion } from "#functions/nominations/documents/pending/unfinished.page.tsx";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
+import { offersControls } from "#functions/nominations/documents/rows.rules.ts";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
@@ -14,12 +18,14 @@ type FilesProps = {
   readonly files: readonly DossierFile[];
   /** Undefined if the files cannot be changed. */
   readonly uploadForm: PresignedUploadForm | undefined;
+  readonly uploadStatus: UploadStatus | undefined;
 };
 
-export function MinutesFiles({ path, files, uploadForm }: FilesProps) {
+export function MinutesFiles({ path, files, uploadForm, uploadStatus }: FilesProps) {
   const { language } = usePageContext();
   const messages = signedMinutesMessages[language];
-  const pages = currentFiles(files);
+  const pages = currentFiles(files).filter((page) => !isHeld(page));
+  const isEditable = uploadForm !== undefined && offersControls(uploadStatus, "minutes");
   const refusals = files.flatMap((file) => {
     if (file.state !== "refused" || file.removed) return [];
     const { why, next } = describeFileRefusal(file.reason, language, file.details);
@@ -39,7 +45,7 @@ export function MinutesFiles({ path, files, uploadForm }: FilesProps) {
               thumbnail={thumbnail}
               isReplaceable={uploadForm !== undefined}
             >
-              {uploadForm && (
+              {isEditable && (
                 <form method="post" action={path}>
                   <CsrfField />
                   <Button kind="secondary" name="remove" value={id}>
@@ -58,16 +64,18 @@ export function MinutesFiles({ path, files, uploadForm }: FilesProps) {
           {refusals.map((text) => (
             <p class="field-error">{text}</p>
           ))}
-          <UploadForm
-            name="minutes"
-            label={messages.signed}
-            form={uploadForm}
-            submitLabel={messages.upload}
-            several={{
-              max: maxFilesPerDocument,
-              tooMany: describeFileRefusal("too-many-files", language).why,
-            }}
-          />
+          <UnfinishedVersion status={uploadStatus} slot="minutes" action={path} form={uploadForm}>
+            <UploadForm
+              name="minutes"
+              label={messages.signed}
+              form={uploadForm}
+              submitLabel={messages.upload}
+              several={{
+                max: maxFilesPerDocument,
+                tooMany: describeFileRefusal("too-many-files", language).why,
+              }}
+            />
+          </UnfinishedVersion>
         </div>
       )}
     </section>

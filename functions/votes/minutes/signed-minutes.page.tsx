@@ -29,7 +29,7 @@ export function SignedMinutesPage({ session, files, uploadStatus, uploadForm }: 
           {messages.download}
         </ButtonLink>
       </p>
-      <MinutesFiles path={path} files={files} uploadForm={uploadForm} />
+      <MinutesFiles path={path} files={files} uploadForm={uploadForm} uploadStatus={uploadStatus} />
       <p class="action">
         <a href={routes.session(session.id)}>{messages.back}</a>
       </p>

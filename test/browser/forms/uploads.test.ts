@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import type { Browser } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
@@ -97,32 +97,61 @@ it("uploads several pages in name order, even after the presigned form expired, 
   expect(behind).toBe("rgb(255, 255, 255)");
 });
 
-it("keeps the old pages while a replacement is cut, and finishes it when one of its files is chosen again", async () => {
-  await using visit = await openBrowserPage(browser, stage.url, { as });
-  const { page } = visit;
-  const listPages = () => page.locator("#tax-confirmation .file-what > a").allTextContents();
-  const photos = [1, 2, 3].map((number) => ({
-    name: `moi-${number}.png`,
-    mimeType: "image/png",
-    buffer: makePng(number, 30),
-  }));
+const photos = (name: string, ...numbers: number[]) =>
+  numbers.map((number) => ({ name: `${name}-${number}.png`, mimeType: "image/png", buffer: makePng(number, 30) }));
+
+const listPages = (page: Page) => page.locator("#tax-confirmation .file[id] .file-what > a").allTextContents();
+
+/** Replaces the paper by three photos, and loses the line at the second. Returns the old pages. */
+async function cutReplacement(page: Page, name: string) {
   await page.goto(`${files}?replace=tax-confirmation`);
-  const old = await listPages();
+  const old = await listPages(page);
   let uploads = 0;
   await page.route(stage.store, (route) => ((uploads += 1) === 2 ? route.abort() : route.continue()));
-  await page.locator("#tax-confirmation-all-file").setInputFiles(photos);
-  await page.getByText("Các tệp chưa tới nơi: moi-2.png, moi-3.png.").waitFor();
+  await page.locator("#tax-confirmation-all-file").setInputFiles(photos(name, 1, 2, 3));
+  await page.getByText(`Các tệp chưa tới nơi: ${name}-2.png, ${name}-3.png.`).waitFor();
+  return old;
+}
 
-  const reloaded = await page.context().newPage();
-  await reloaded.goto(files);
-  await reloaded.locator("[data-unfinished]").waitFor();
-  expect(await reloaded.locator("#tax-confirmation .file-what > a").allTextContents()).toEqual(old);
-  expect(await reloaded.locator("#tax-confirmation .tag").textContent()).toBe("Còn thiếu");
-  expect(await findPageProblems(reloaded)).toEqual([]);
+it("keeps the old pages while a replacement is cut, and fills its gap although the form expires midway", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const old = await cutReplacement(visit.page, "moi");
 
-  await page.locator("#tax-confirmation-all-file").setInputFiles(photos[1]!);
+  const page = await visit.page.context().newPage();
+  await page.goto(files);
+  await page.locator("[data-unfinished]").waitFor();
+  expect(await listPages(page)).toEqual(old);
+  expect(await page.locator("#tax-confirmation .tag").textContent()).toBe("Còn thiếu");
+  expect(await findPageProblems(page)).toEqual([]);
+
+  let uploads = 0;
+  const expired = { status: 403, headers: { "access-control-allow-origin": "*" } };
+  await page.route(stage.store, (route) => ((uploads += 1) === 2 ? route.fulfill(expired) : route.continue()));
+  await page.getByLabel("Gửi các trang này").setInputFiles(photos("lai", 2, 3));
   await page.locator(".notice.done").waitFor();
-  expect(await listPages()).toEqual(["moi-1.png", "moi-2.png", "moi-3.png"]);
+  expect(await listPages(page)).toEqual(["moi-1.png", "lai-2.png", "lai-3.png"]);
+});
+
+it("replaces the paper by exactly the photos that are chosen after a cut, also if they were part of it", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  await cutReplacement(page, "ba");
+  await page.locator("#tax-confirmation-all-file").setInputFiles(photos("ba", 2, 3));
+  await page.locator(".notice.done").waitFor();
+  expect(await listPages(page)).toEqual(["ba-2.png", "ba-3.png"]);
+});
+
+it("says that a file is empty, and sends none of those chosen with it", async () => {
+  await using visit = await openBrowserPage(browser, stage.url, { as });
+  const { page } = visit;
+  const sent: string[] = [];
+  page.on("request", (request) => sent.push(request.method()));
+  await page.goto(`${files}?open=tax-confirmation`);
+  const empty = { name: "rong.png", mimeType: "image/png", buffer: Buffer.alloc(0) };
+  await page.locator("#tax-confirmation-file").setInputFiles([...photos("anh", 1), empty]);
+  await page.locator(":focus", { hasText: "rong.png: Tệp này trống" }).waitFor();
+  expect(await page.locator("form:has(#tax-confirmation-file) button.button").isVisible()).toBe(false);
+  expect(sent).not.toContain("POST");
 });
 
 it("reports a lost connection and allows a retry", async () => {

@@ -1,101 +1,87 @@
 /*
  * A batch is the files that were chosen together. Each travels by itself, so any may be missing, come twice, or come
- * after a later batch. Their checks end in any order too.
+ * after a later batch. Their checks end in any order too. Time only orders batches, each by its first file.
  */
 
 import type { AcceptedFile, DossierFile } from "#schemas/files/dossier.ts";
+import type { UploadTarget } from "#schemas/files/upload-key.ts";
 import type { Instant } from "#schemas/primitives.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
 
 type Batch = NonNullable<DossierFile["batch"]>;
 
+/** Returns what a file's record keeps of its key. */
+export const describeBatch = (
+  { formId, index, size, abandons, replaces }: UploadTarget,
+  sentAt: Instant | undefined,
+): Batch => ({
+  formId,
+  index,
+  ...(size !== undefined && { size }),
+  ...(replaces === "all" && { replacesAll: true }),
+  ...(replaces !== undefined && replaces !== "all" && { replaces }),
+  ...(abandons !== undefined && { abandons }),
+  ...(sentAt !== undefined && { sentAt }),
+});
+
 export const isSameBatch = (a: DossierFile, b: DossierFile): boolean =>
-  a.batch !== undefined && a.batch.formId === b.batch?.formId;
+  a.slot === b.slot && a.batch !== undefined && a.batch.formId === b.batch?.formId;
+
+/** Without a size, files only share a form, and each was chosen by itself. */
+export const listSiblings = (files: readonly DossierFile[], file: DossierFile): DossierFile[] =>
+  file.batch?.size === undefined ? [] : files.filter((other) => isSameBatch(other, file));
+
+/** A gap's key names only its batch, so the files that came before it say what the batch replaces. */
+export function joinBatch<File extends DossierFile>(files: readonly DossierFile[], file: File): File {
+  const [sibling] = listSiblings(files, file);
+  if (!file.batch || !sibling?.batch) return file;
+  const { replacesAll: _replacesAll, replaces: _replaces, ...own } = file.batch;
+  const { replacesAll, replaces } = sibling.batch;
+  return { ...file, batch: { ...own, ...(replacesAll && { replacesAll }), ...(replaces && { replaces }) } };
+}
+
+export const isSameFile = (a: AcceptedFile, b: AcceptedFile): boolean => a.sha256 === b.sha256 && a.name === b.name;
+
+/** S3's times are cut to the second, so the rest of that second does not count as later. */
+const isBefore = (sentAt: Instant | undefined, at: Instant | undefined): boolean =>
+  sentAt !== undefined && at !== undefined && Date.parse(sentAt) + 1000 <= Date.parse(at);
 
 type Sent = { readonly batch?: Pick<Batch, "sentAt"> | undefined };
 
-/** `sentAt` is cut to the second, so the rest of that second does not count as later. */
-export const wasSentBefore = ({ batch }: Sent, at: Instant | undefined): boolean =>
-  batch?.sentAt !== undefined && at !== undefined && addSeconds(batch.sentAt, 1) <= at;
+export const wasSentBefore = ({ batch }: Sent, at: Instant | undefined): boolean => isBefore(batch?.sentAt, at);
 
-/** Within one second, the order of the checks decides. */
-export const isEarlier = (a: DossierFile, b: DossierFile): boolean =>
-  wasSentBefore(a, b.batch?.sentAt) || (!wasSentBefore(b, a.batch?.sentAt) && a.receivedAt < b.receivedAt);
+/** Returns when a file's batch began. A page that replaces another belongs to that page's time. */
+export function findChoiceTime(files: readonly DossierFile[], file: DossierFile): Instant | undefined {
+  const replaced = files.find(({ id }) => id === file.batch?.replaces);
+  if (replaced) return findChoiceTime(files, replaced);
+  return [file, ...listSiblings(files, file)].flatMap(({ batch }) => batch?.sentAt ?? []).toSorted()[0];
+}
 
-/** Returns the index at which a checked file stands among the pages as they were sent. */
-export function findPlaceInSentOrder(pages: readonly DossierFile[], file: DossierFile): number {
+/** Within one second neither was chosen first, and the order of the checks decides. */
+export const wasChosenBefore = (files: readonly DossierFile[], a: DossierFile, b: DossierFile): boolean =>
+  isBefore(findChoiceTime(files, a), findChoiceTime(files, b));
+
+/** Whether a file was sent after the batch of `other` had begun. */
+export const wasSentAfterChoice = (files: readonly DossierFile[], file: DossierFile, other: DossierFile): boolean =>
+  isBefore(findChoiceTime(files, other), file.batch?.sentAt);
+
+/** Returns the index at which a checked file stands among the pages as they were chosen. */
+export function findPlaceInSentOrder(pages: readonly DossierFile[], file: DossierFile, files = pages): number {
   const indexOf = ({ batch }: DossierFile) => batch?.index ?? 0;
   const next = pages.findIndex((page) => isSameBatch(page, file) && indexOf(page) > indexOf(file));
   if (next >= 0) return next;
 
   const previous = pages.findLastIndex((page) => isSameBatch(page, file) && indexOf(page) < indexOf(file));
   if (previous >= 0) return previous + 1;
-  return pages.findLastIndex((page) => !wasSentBefore(file, page.batch?.sentAt)) + 1;
+  return pages.findLastIndex((page) => !wasChosenBefore(files, file, page)) + 1;
 }
 
-/** Whether another attempt to send this very upload has been recorded, even if it was removed since. */
-export const isRepeatedUpload = (files: readonly Pick<DossierFile, "batch">[], upload: Batch): boolean =>
+/** Whether another attempt to send this very upload was accepted, even if it was removed since. */
+export const isRepeatedUpload = (files: readonly DossierFile[], upload: Batch): boolean =>
   upload.size !== undefined &&
-  files.some(({ batch }) => batch?.formId === upload.formId && batch.index === upload.index);
+  files.some(
+    ({ state, batch }) => state === "accepted" && batch?.formId === upload.formId && batch.index === upload.index,
+  );
 
 /** Whether its sender gave an upload up, and chose this file instead. */
 export const abandonsUpload = ({ batch }: DossierFile, { formId, index }: Batch): boolean =>
   batch?.abandons === `${formId}.${index}`;
-
-/** Whether a file came too late to be a page: it is a second copy, or its sender has moved on from it. */
-export function isObsolete(files: readonly DossierFile[], file: DossierFile): boolean {
-  const { batch } = file;
-  if (batch?.size === undefined || isDiscardNotice(file)) return false;
-
-  const inSlot = files.filter(({ slot }) => slot === file.slot);
-  return wasAbandoned(inSlot, file) || isRepeatedUpload(inSlot, batch) || isOfDiscardedVersion(inSlot, file);
-}
-
-/**
- * Whether a page of a discarded version must be refused instead of dropped, because its sender may take that version
- * for saved: she retried in another tab. One refusal speaks for its whole batch.
- */
-export function needsDiscardNotice(files: readonly DossierFile[], file: DossierFile): boolean {
-  const inSlot = files.filter(({ slot }) => slot === file.slot);
-  const hasSentOther = inSlot.some((other) => !isSameBatch(other, file) && wasSentBefore(file, other.batch?.sentAt));
-  const isTold = inSlot.some((other) => isSameBatch(other, file) && isDiscardNotice(other) && !other.removed);
-  if (hasSentOther || isTold || wasAbandoned(inSlot, file)) return false;
-
-  return isOfDiscardedVersion(inSlot, file);
-}
-
-export const discardedVersionReason = "discarded-version";
-
-const isDiscardNotice = (file: DossierFile): boolean =>
-  file.state === "refused" && file.reason === discardedVersionReason;
-
-const wasAbandoned = (inSlot: readonly DossierFile[], file: DossierFile): boolean =>
-  inSlot.some((other) => file.batch !== undefined && abandonsUpload(other, file.batch) && isEarlier(other, file));
-
-function isOfDiscardedVersion(inSlot: readonly DossierFile[], file: DossierFile): boolean {
-  if (file.state === "refused" || file.batch?.size === undefined) return false;
-
-  const accepted = inSlot.filter((other) => other.state === "accepted");
-  const siblings = accepted.filter((other) => isSameBatch(other, file));
-  if (siblings.some(({ held, removed }) => held && removed)) return true;
-  if (siblings.some(({ removed }) => !removed)) return false;
-
-  // While a replacement is held, it supersedes only another one: the old version may yet be kept.
-  const supersedes = ({ batch, held, removed }: AcceptedFile) =>
-    batch?.replacesAll && (!held || (!removed && file.batch?.replacesAll));
-  const replacements = accepted.filter((other) => supersedes(other) && !isSameBatch(other, file));
-  return replacements.some(
-    (other) =>
-      [file, ...siblings].some((page) => isEarlier(page, other)) &&
-      (siblings.length > 0 || !mayComplete(other, file, file.batch?.size)),
-  );
-}
-
-/**
- * Whether a file may be one that is missing beside `page`, although it was sent to replace the whole document. A
- * smaller batch of the same kind is taken for that, because otherwise it would start a shorter version.
- */
-export function mayComplete(file: AcceptedFile, page: AcceptedFile, expected = 1): boolean {
-  const isPhoto = ({ mediaType }: AcceptedFile) => mediaType.startsWith("image/");
-  return (file.batch?.size ?? expected) < expected && isPhoto(file) === isPhoto(page);
-}

@@ -6,15 +6,20 @@ import {
   maxFilesPerDocument,
   maxFilesPerDossier,
 } from "#schemas/files/dossier.ts";
+import { judgeArrival } from "./arrival.rules.ts";
+import { joinBatch } from "./batches.rules.ts";
 import { insertIntoSlot } from "./pages.rules.ts";
-import { applyChanges, heldPagesOf, pagesOf } from "./unfinished.rules.ts";
+import { applyChanges, listHeldVersions, pagesOf, splitAtReplacement } from "./unfinished.rules.ts";
 
 /** Returns the maximum number of files in a document slot. */
 export const maxFilesInSlot = (slot: Slot): number => (slot === "evidence" ? maxEvidenceFiles : maxFilesPerDocument);
 
-/** Either the old pages or the held ones will stay, so a slot needs room for the larger version. */
+/** A slot needs room for each unfinished version, but either its pages or those that it replaces will stay. */
 const countInSlot = (files: readonly DossierFile[], slot: Slot): number =>
-  Math.max(pagesOf(files, slot).length, heldPagesOf(files, slot).length);
+  splitAtReplacement(listHeldVersions(files, slot)).open.reduce(
+    (count, { arrived, old }) => count + Math.max(0, arrived.length - old.length),
+    pagesOf(files, slot).length,
+  );
 
 export const countInDossier = (files: readonly DossierFile[]): number =>
   [...new Set(files.map(({ slot }) => slot))].reduce((sum, slot) => sum + countInSlot(files, slot), 0);
@@ -24,19 +29,25 @@ export function remainingSlotCapacity(files: readonly DossierFile[], slot: Slot,
   const elsewhere = countInDossier(files) - countInSlot(files, slot);
   const room = Math.min(maxFilesInSlot(slot), maxFilesPerDossier - elsewhere);
   if (replaces === "all") return room;
-
-  const [pages, held] = [pagesOf(files, slot), heldPagesOf(files, slot)];
-  if (replaces === undefined && held.length > 0) return room - held.length;
-  return room - pages.filter(({ id }) => id !== replaces).length;
+  return room - countInSlot(files, slot) + pagesOf(files, slot).filter(({ id }) => id === replaces).length;
 }
 
-/** Returns the refusal reason if a file would exceed the slot's or the dossier's limit. */
-export function exceededFileLimit(
+/** Turns a file that has lost its place, or that would exceed a limit, into a refused file. */
+export function refuseIfUnfit(files: readonly DossierFile[], file: DossierFile): DossierFile {
+  if (file.state === "refused") return file;
+  const reason = judgeArrival(files, joinBatch(files, file)) ?? findExceededLimit(files, file);
+  if (reason === undefined || reason === "obsolete") return file;
+
+  const { id, nominationId, slot, name, size, receivedAt, batch } = file;
+  const common = { id, nominationId, slot, name, size, receivedAt, ...(batch && { batch }) };
+  return { ...common, removed: false, state: "refused", reason, details: [] };
+}
+
+function findExceededLimit(
   files: readonly DossierFile[],
   file: AcceptedFile,
-  replaces?: string,
 ): "dossier-full" | "too-many-files" | undefined {
-  const after = applyChanges(files, insertIntoSlot(files, file, replaces));
+  const after = applyChanges(files, insertIntoSlot(files, file));
   const count = countInSlot(after, file.slot);
   if (count <= countInSlot(files, file.slot)) return undefined;
   if (count > maxFilesInSlot(file.slot)) return "too-many-files";

@@ -1,5 +1,4 @@
 import { assetPaths } from "#functions/platform/assets/paths.ts";
-import { Button } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -10,15 +9,19 @@ import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { filesMessages } from "../files.messages.ts";
 import type { UploadStatus } from "../files.rules.ts";
 import type { UnfinishedPaper } from "../pages/unfinished.rules.ts";
+import { isAwaitingCheck } from "../rows.rules.ts";
+import { unfinishedAnchor } from "./unfinished.page.tsx";
 
 type Props = {
   readonly status: UploadStatus | undefined;
-  /** Where its buttons post. Defaults to the page itself. */
+  /** Where its buttons post. That page also shows the unfinished versions. Defaults to the page itself. */
   readonly action?: string;
+  /** The page's rows say what is being checked, so a notice is needed only once that takes long. */
+  readonly hasRows?: boolean;
 };
 
 /** Names the uploads that are being checked, the documents that lack files, and the uploads that came too late. */
-export function PendingUploads({ status, action }: Props) {
+export function PendingUploads({ status, action, hasRows = false }: Props) {
   const pageContext = usePageContext();
   if (!status) return null;
 
@@ -26,10 +29,10 @@ export function PendingUploads({ status, action }: Props) {
   const messages = filesMessages[pageContext.language];
   const path = pagePathname(pageContext);
   const isRefusal = pageContext.postedForm !== undefined;
-  const isChecked = ({ slot }: UnfinishedPaper) => !refresh && !pending.some((upload) => upload.slot === slot);
+  const isChecking = refresh ? !hasRows : pending.length > 0;
   return (
     <>
-      {(pending.length > 0 || refresh) && (
+      {isChecking && (
         <Notice kind={isRefusal ? "problem" : "info"} title={isRefusal ? messages.waitForCheck : messages.checking}>
           <p>{messages.checkingNext}</p>
           {pending.map(({ id, name }) => (
@@ -49,9 +52,11 @@ export function PendingUploads({ status, action }: Props) {
         </Notice>
       )}
       {pending.length > 0 && <script src={assetPaths.pending} defer></script>}
-      {unfinished.filter(isChecked).map((paper) => (
-        <UnfinishedNotice paper={paper} action={action ?? path} />
-      ))}
+      {unfinished
+        .filter(({ slot }) => !isAwaitingCheck(status, slot))
+        .map((paper) => (
+          <UnfinishedNotice paper={paper} path={hasRows ? "" : (action ?? path)} />
+        ))}
       {late.length > 0 && (
         <Notice kind="warning" title={messages.late}>
           {late.map(({ id, name }) => (
@@ -78,32 +83,20 @@ export function PendingUploads({ status, action }: Props) {
 
 /** Other records only borrow a dossier's slots: a province's signed decision is no submission letter. */
 function namePaper({ slot, arrived: [page] }: UnfinishedPaper, language: Language): string {
-  const kind = (page && parseIdKind(page.nominationId)) ?? "nomination";
+  const kind = parseIdKind(page.nominationId) ?? "nomination";
   const isOfDossier = kind === "nomination" || kind === "people-list";
   return isOfDossier ? slots[slot][language] : filesMessages[language].unfinished.upload;
 }
 
-function UnfinishedNotice({ paper, action }: { readonly paper: UnfinishedPaper; readonly action: string }) {
+function UnfinishedNotice({ paper, path }: { readonly paper: UnfinishedPaper; readonly path: string }) {
   const { language, postedForm } = usePageContext();
   const messages = filesMessages[language].unfinished;
-  const { slot, arrived, missing, old } = paper;
   return (
-    <Notice kind={postedForm ? "problem" : "warning"} title={messages.title(namePaper(paper, language), missing)}>
-      <p class="as-typed">{messages.arrived(arrived.map(({ name }) => name).join(", "))}</p>
-      <p>
-        {old.length > 0 && `${messages.oldStays} `}
-        {messages.next}
+    <Notice kind={postedForm ? "problem" : "warning"} title={messages.title(namePaper(paper, language), paper.missing)}>
+      <p>{messages.next}</p>
+      <p class="action">
+        <a href={`${path}#${unfinishedAnchor(paper)}`}>{messages.open}</a>
       </p>
-      <form class="acts" method="post" action={action} data-unfinished={slot}>
-        <CsrfField />
-        <input type="hidden" name="finish" value={arrived[0]?.id} />
-        {old.length > 0 && (
-          <Button kind="secondary" name="keep" value="old">
-            {messages.keepOld}
-          </Button>
-        )}
-        <Button kind="secondary">{(old.length > 0 ? messages.replaceWith : messages.accept)(arrived.length)}</Button>
-      </form>
     </Notice>
   );
 }

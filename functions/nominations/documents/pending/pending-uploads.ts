@@ -30,7 +30,7 @@ const isSuperseded = (files: readonly DossierFile[], upload: UploadTarget): bool
 export async function loadUnrecordedUploads(
   { uploadInbox }: InboxDeps,
   { ownerId, question, files, isOpen }: UploadOwner,
-): Promise<Omit<UploadStatus, "refresh">> {
+): Promise<Omit<UploadStatus, "isRenewal" | "refresh">> {
   const takesFilesIn = (slot: Slot | undefined) => isOpen === true || isOpen === slot;
   const documents = files.filter((file) => "nominationId" in file);
   const recordedIds = new Set(files.map(({ id }) => id));
@@ -67,6 +67,7 @@ export async function loadUploadStatus(
   const mayReload = isOpen !== false && (question === undefined || query.get("to") === String(question));
   return {
     ...(await loadUnrecordedUploads(deps, owner)),
+    isRenewal: query.has("renew"),
     refresh: mayReload ? planRefresh(pagePathname(pageContext), query, files) : undefined,
   };
 }

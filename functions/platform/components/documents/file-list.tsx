@@ -9,7 +9,8 @@ type Props = {
   /** The anchor of the row. */
   readonly id?: string;
   readonly name: string;
-  readonly href: string;
+  /** Undefined if the file cannot be opened. */
+  readonly href: string | undefined;
   /** The file's slot in the dossier: "Báo cáo thành tích". */
   readonly slot?: string | undefined;
   /** Its place among the pages of a document: "Trang 1/2". */
@@ -69,9 +70,13 @@ export function FileRow({
       )}
       <div class="file-what">
         {slot !== undefined && <span class="slot">{slot}</span>}
-        <a href={href} target={target}>
-          {name}
-        </a>
+        {href === undefined ? (
+          <span class="as-typed">{name}</span>
+        ) : (
+          <a href={href} target={target}>
+            {name}
+          </a>
+        )}
         <span class="facts">{facts.join(" · ")}</span>
         <HeicNote name={name} isReplaceable={isReplaceable} />
       </div>

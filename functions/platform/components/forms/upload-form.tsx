@@ -67,6 +67,7 @@ export function UploadForm({
       data-numbered={several || isPage ? "" : undefined}
       data-expired={messages.uploadExpired}
       data-unreadable={messages.uploadUnreadable}
+      data-empty={messages.uploadEmpty}
       data-max-files={several?.max}
       data-too-many={several?.tooMany}
       data-largest={form.maxBytes}

@@ -211,7 +211,7 @@ describe("a paper whose upload was cut", () => {
   const firstOf = (size: number) => `/0/of/${size}/${anId("f", 7)}`;
 
   it.each(["minutes", "evidence"])("blocks submission until it is called complete, in the slot %s", async (slot) => {
-    const { fill, upload, ask, read, pages, nominations } = await setUpDossier({ achievements: "Tăng 20 %" });
+    const { fill, upload, ask, read, nominations } = await setUpDossier({ achievements: "Tăng 20 %" });
     await fill(id, "submission-letter", "achievement-report", "score-sheet", "tax-confirmation");
     if (slot !== "minutes") await fill(id, "minutes");
     await upload("1.png", { slot, suffix: firstOf(3) });
@@ -220,7 +220,7 @@ describe("a paper whose upload was cut", () => {
     expect((await ask("files")).text).toMatch(/còn thiếu 2 tệp.*Mới nhận 1 trong 3 tệp/s);
     expect([(await submit()).status, (await read()).state]).toEqual([422, "draft"]);
 
-    const finish = (await pages()).find(({ name }) => name === "1.png")!.id;
+    const finish = (await ask("files")).hidden("finish");
     await ask("files", { form: { finish } });
     await ask("files", { form: { finish } });
     expect((await nominations.listEvents(id)).filter(({ kind }) => kind === "file-finished")).toHaveLength(1);
@@ -240,6 +240,29 @@ describe("a paper whose upload was cut", () => {
     expect((await ask("files")).text).not.toContain("new.png");
   });
 
+  it("has a form in each run of missing pages, and beside them only the one that starts again", async () => {
+    const { withPages, upload, ask } = await setUpDossier();
+    const [old] = await withPages("1.png", "2.png");
+    const batch = anId("f", 7);
+    await upload("b.png", { suffix: `/replace/all/1/of/4/${batch}` });
+    const { html, buttons } = await ask("files", { query: `replace=${old}` });
+    const endings = Array.from(html.matchAll(/\/minutes\/f-\w{16}([^"]*)"/gu), ([, ending]) => ending);
+    expect(endings).toEqual([`/0/of/4/${batch}`, `/2/of/4/${batch}`, "/replace/all"]);
+    expect(buttons.filter((name) => name.includes(".png"))).toEqual([]);
+  });
+
+  it("keeps its forms for the script that renews one, also while a page is being checked", async () => {
+    const { upload, addUpload, ask } = await setUpDossier();
+    await upload("1.png", { suffix: firstOf(3) });
+    addUpload(`incoming/${id}/minutes/${anId("f", 8)}/1/of/3/${anId("f", 7)}`, "2.png");
+    const hasForms = async (query: string) => {
+      const { html } = await ask("files", { query });
+      return ["minutes", "minutes-all", `${anId("f", 7)}-2`].map((name) => html.includes(`id="${name}-file"`));
+    };
+    expect(await hasForms("")).toEqual([false, false, false]);
+    expect(await hasForms("renew=")).toEqual([true, true, true]);
+  });
+
   it.each([
     ["the rest", [1, 2]],
     ["a page that had arrived", [0]],
@@ -252,7 +275,7 @@ describe("a paper whose upload was cut", () => {
     await ask("files", { form: { finish: (await ask("files")).hidden("finish"), keep: "old" } });
 
     for (const index of indexes) await send(index);
-    expect((await ask("files")).text.match(/không trang nào của bản đó được lưu/gu)).toHaveLength(1);
+    expect((await ask("files")).text.match(/một bản đã bị bỏ/gu)).toHaveLength(1);
     expect(await names()).toEqual(["1.png"]);
   });
 });
@@ -330,9 +353,6 @@ it("orders pages by when they were sent, whichever check ends first", () => {
       batch: { formId: anId("f", number), index: 0, sentAt: `2022-10-03T02:00:0${number}.000Z` },
     }),
   );
-  for (const replaces of [undefined, "all"])
-    expect(currentFiles(insertIntoSlot([second!], first!, replaces)).map(({ name }) => name)).toEqual([
-      "1.jpg",
-      "2.jpg",
-    ]);
+  for (const file of [first!, { ...first!, batch: { ...first!.batch!, replacesAll: true as const } }])
+    expect(currentFiles(insertIntoSlot([second!], file)).map(({ name }) => name)).toEqual(["1.jpg", "2.jpg"]);
 });
