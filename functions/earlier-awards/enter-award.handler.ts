@@ -21,6 +21,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
 import { addToDossier, listAwardInNomineeDrafts } from "./add-to-dossier.ts";
 import { enterCorrection } from "./correction/enter-correction.ts";
+import { answerFormerName } from "./correction/former-names.ts";
 import { hasSameFacts } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { entryForm, parseDeclaredAward, toEnteredAward, toEntryInput } from "./entry-form.rules.ts";
@@ -45,10 +46,11 @@ type EntryOrigin = { readonly unit: Organisation; readonly nominationId: Id | un
 
 /**
  * Lists a unit's entered awards and saves a new one as a draft. The form's `id` makes it idempotent. With `submission`,
- * it corrects a line of that paper instead.
+ * it corrects a line of that paper instead. With `former`, it asks whose that name of a corrected line is.
  */
 export function enterAward(deps: EnterAwardDeps, request: EnterAwardRequest): Promise<Reply> {
   if (request.query.has("submission")) return enterCorrection(deps, request);
+  if (request.query.has("former")) return answerFormerName(deps, request);
   return retryOnConflict(() => serveEntryForm(deps, request));
 }
 

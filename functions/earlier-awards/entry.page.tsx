@@ -3,6 +3,11 @@ import { wasSentBefore } from "#functions/nominations/documents/pages/batches.ru
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
 import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import {
+  FormerNameList,
+  type ListedFormerName,
+  OpenNamesNotice,
+} from "#functions/nominations/former-names/former-names.page.tsx";
 import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Button, type ButtonKind } from "#functions/platform/components/forms/button.tsx";
 import { type PresignedUploadForm, UploadForm } from "#functions/platform/components/forms/upload-form.tsx";
@@ -31,6 +36,7 @@ export type EntryPageProps = {
   readonly lines: readonly PaperLine[];
   /** Set if the viewer may correct the line of the paper that it was recorded from. */
   readonly correctionPath?: string | undefined;
+  readonly formerNames?: readonly ListedFormerName[];
   readonly hasMoreToConfirm?: boolean;
   /** The viewer manages the province whose old register it may be from. */
   readonly mayOpenList?: boolean;
@@ -46,7 +52,7 @@ export type EntryPageProps = {
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */
 export function EntryPage(props: EntryPageProps) {
   const { language } = usePageContext();
-  const { entry, unit, lines, form, upload, uploadStatus, problem } = props;
+  const { entry, unit, lines, form, upload, uploadStatus, problem, formerNames = [] } = props;
   const messages = earlierAwardMessages[language];
   const title = `${pastAwardTitle(entry, language)} (${entry.year})`;
   const { corrects, replacedBy } = entry;
@@ -57,6 +63,7 @@ export function EntryPage(props: EntryPageProps) {
       <FormProblems form={props.confirmation ?? form} />
       {problem && <Notice kind="problem" title={messages[problem]} />}
       {props.hasMoreToConfirm && <Notice kind="info" title={messages.moreToConfirm} />}
+      <OpenNamesNotice names={formerNames} />
       <LinesLeft {...props} />
       <PendingUploads status={uploadStatus} />
       <PageHead title={title} caption={corrects ? correcting.title : messages.title} />
@@ -67,6 +74,7 @@ export function EntryPage(props: EntryPageProps) {
       )}
       <EntrySummary entry={entry} unit={unit} />
       <RegisterRemark {...props} />
+      <FormerNameList names={formerNames} />
       <Scan {...props} />
       {corrects && isOpenEntry(entry) && lines.length > 0 && (
         <>

@@ -10,6 +10,7 @@ import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findCorrectionPath } from "./correction/enter-correction.ts";
+import { loadFormerNames } from "./correction/former-names.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
@@ -46,6 +47,7 @@ export async function showEntry(
     unit: scope.unit,
     actions,
     correctionPath: await findCorrectionPath(deps, judge, scope, entry),
+    formerNames: await loadFormerNames(deps, entry, actions),
     lines: await loadPaperLines(deps, judge, scope, entry),
     mayOpenList: findAllianceManagerSeat(viewer, scope.allianceId) !== undefined,
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",

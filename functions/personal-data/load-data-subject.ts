@@ -7,6 +7,7 @@ import { loadProposalState } from "#functions/registry/second-approval/proposal-
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { WorkDeps } from "#functions/work/records/work-deps.ts";
+import { bearsAnothersName } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { DataSubjectKey } from "#schemas/registry/data-subject-key.ts";
@@ -196,7 +197,8 @@ async function loadNominee(
         (isSubject(nominee, namesake) && !isAnothersName(nominee, formerNames)) || isSubject(correctedTo, namesake),
     ),
     awardEntries: entries.filter(
-      ({ state, nominee, namesake }) => state !== "confirmed" && isSubject(nominee, namesake),
+      (entry) =>
+        entry.state !== "confirmed" && isSubject(entry.nominee, entry.namesake) && !bearsAnothersName(entry, entries),
     ),
     represented: isSubject(unit.representative) ? [unit] : [],
     headed: owned.filter(({ head }) => isSubject(head?.name)),

@@ -1,5 +1,7 @@
 import type { AcceptedFile } from "../files/dossier.ts";
+import type { FormerName } from "../nominations/former-name.ts";
 import type { PastAward, Season } from "../registry/registry.ts";
+import { attachAnswers, formerNamesIfAny, isAnothersName } from "../rules/former-names.rules.ts";
 import { digestWithout } from "../values/audit-chain.ts";
 import { EarlierAward } from "./earlier-award.ts";
 
@@ -14,6 +16,7 @@ export const toPastAward = (entry: EarlierAward): PastAward => ({
   ...(entry.namesake !== undefined && { namesake: entry.namesake }),
   year: entry.year,
   citation: `${entry.number} của ${entry.issuer}, ${entry.date}`,
+  ...(entry.state === "confirmed" && formerNamesIfAny(entry.formerNames)),
   entry: { id: entry.id, nomineeKind: entry.nomineeKind, ...(entry.isExtra && { isExtra: true }) },
 });
 
@@ -29,8 +32,31 @@ export const listFormerWordings = (corrections: readonly EarlierAward[]): PastAw
   corrections.flatMap((entry) => {
     if (!entry.corrects) return [];
     const { name, paper } = entry.corrects.before;
-    return { ...toPastAward({ ...entry, ...paper, nominee: name }), revokedBy: entry.id };
+    return { ...toPastAward({ ...entry, ...paper, nominee: name, formerNames: [] }), revokedBy: entry.id };
   });
+
+/** Lists the names that a line had before this entry, each with its last answer. `entries` are its unit's. */
+export function listLineFormerNames(entry: EarlierAward, entries: readonly EarlierAward[]): FormerName[] {
+  const versions = listVersions(entry, entries);
+  const names = versions.flatMap(({ corrects }) => corrects?.before.name ?? []);
+  const answers = versions.flatMap(({ formerNames = [] }) => formerNames);
+  return attachAnswers(names, entry.nominee, answers);
+}
+
+/** Lists the entries that a correction follows, oldest first, and then itself. */
+function listVersions(entry: EarlierAward, entries: readonly EarlierAward[]): EarlierAward[] {
+  const previous = entries.find(({ id }) => id === entry.corrects?.before.entryId);
+  return [...(previous ? listVersions(previous, entries) : []), entry];
+}
+
+/** Whether a later correction of its line found that an entry bears somebody else's name. */
+export function bearsAnothersName(entry: EarlierAward, entries: readonly EarlierAward[]): boolean {
+  const findLatest = (version: EarlierAward): EarlierAward => {
+    const next = entries.find(({ id }) => id === version.replacedBy);
+    return next ? findLatest(next) : version;
+  };
+  return isAnothersName(entry.nominee, findLatest(entry).formerNames);
+}
 
 /** Selects all corrections of the lines whose award stands. */
 export function selectStandingCorrections(entries: readonly EarlierAward[]): EarlierAward[] {
@@ -45,7 +71,7 @@ export const listScanPages = ({ files }: EarlierAward): AcceptedFile[] =>
 
 /** Hashes an entry with its scan's hashes, for the seat log. */
 export const earlierAwardDigest = (entry: EarlierAward, sha256: (text: string) => string): string =>
-  digestWithout(EarlierAward.parse(entry), ["isExtra", "version"], sha256);
+  digestWithout(EarlierAward.parse(entry), ["formerNames", "isExtra", "version"], sha256);
 
 /** Whether an entry was found to be a mistake. */
 export const isVoided = ({ state }: Pick<EarlierAward, "state">): boolean =>

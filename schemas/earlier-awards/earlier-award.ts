@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { AwardCodeSchema, NomineeKindSchema } from "../catalogue-codes.ts";
 import { DossierFile } from "../files/dossier.ts";
+import { FormerName } from "../nominations/former-name.ts";
 import { DecisionNumber, Id, Instant, LocalDate, NonEmptyString, NonNegativeInt, Slug } from "../primitives.ts";
 import { Person } from "../registry/registry.ts";
 import { CertificateWording } from "../submissions/certificate-wording.ts";
@@ -73,6 +74,8 @@ export const EarlierAward = z.object({
       recorder: Act.optional(),
     })
     .optional(),
+  /** Of a correction: the answer about the name that it replaces. Its confirmation adds the line's earlier names. */
+  formerNames: z.array(FormerName).optional(),
   /** The confirmed correction that took its place. */
   replacedBy: Id.optional(),
   /** A registry file's row stood for this grant when it was confirmed, so only that row is listed. */

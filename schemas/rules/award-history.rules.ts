@@ -4,7 +4,7 @@ import type { Nomination } from "../nominations/nomination.ts";
 import type { Organisation, OrganisationKind, PastAward } from "../registry/registry.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
 import type { Candidate } from "../votes/session.ts";
-import { isAnothersName, listAwardeeNames } from "./former-names.rules.ts";
+import { bearsMark, isAnothersName, listAwardeeNames } from "./former-names.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 import { hasTeamWord, isTeamName, toTeamKey } from "./team-name.rules.ts";
 
@@ -60,7 +60,7 @@ export function selectNomineeAwards(
 
   const personNames = new Set(ownNames.map(normalisePersonName));
   return awards
-    .filter(({ entry, namesake }) => entry?.nomineeKind !== "collective" && isSamePosition(namesake, nominee.namesake))
+    .filter((past) => past.entry?.nomineeKind !== "collective" && bearsMark(past, nominee.namesake, awards))
     .filter((past) => personNames.has(normalisePersonName(past.correctedTo ?? past.nominee)))
     .toSorted(compareNewestFirst);
 }
@@ -93,9 +93,8 @@ export function selectNamesakeAwards(
 ): PastAward[] {
   if (kind !== "individual") return [];
   const otherMarks = new Set(awards.map((past) => past.namesake).filter((mark) => !isSamePosition(mark, namesake)));
-  return [
-    ...new Set([...otherMarks].flatMap((mark) => selectNomineeAwards({ kind, name, namesake: mark }, awards, []))),
-  ];
+  const named = [...otherMarks].flatMap((mark) => selectNomineeAwards({ kind, name, namesake: mark }, awards, []));
+  return [...new Set(named)].filter((past) => !bearsMark(past, namesake, awards));
 }
 
 export const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];

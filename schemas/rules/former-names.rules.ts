@@ -1,7 +1,7 @@
 import type { FormerName } from "../nominations/former-name.ts";
 import type { Nominee } from "../nominations/nomination.ts";
 import type { PastAward } from "../registry/registry.ts";
-import { normalisePersonName } from "../values/normalise-text.ts";
+import { isSameName, normalisePersonName } from "../values/normalise-text.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
 import { isTeamName, toTeamKey } from "./team-name.rules.ts";
 
@@ -46,7 +46,7 @@ function listAnsweredPairs(
     (past) =>
       past.formerNames !== undefined &&
       (past.dossier?.kind ?? past.entry?.nomineeKind) === kind &&
-      isSamePosition(past.namesake, namesake),
+      bearsMark(past, namesake, awards),
   );
   const listPairs = (answer: FormerName["whose"]) =>
     renamed
@@ -56,6 +56,31 @@ function listAnsweredPairs(
       .filter(([present, former]) => mayBeAnothersName({ kind, name: present }, former, unitNames))
       .toSorted((a, b) => (a.join() < b.join() ? -1 : 1));
   return { own: listPairs("own"), another: listPairs("another") };
+}
+
+/** Whether an award is that of the person with this namesake mark, or without one. `awards` are its unit's. */
+export function bearsMark(past: PastAward, namesake: string | undefined, awards: readonly PastAward[]): boolean {
+  return isSamePosition(past.namesake, namesake) || (namesake === undefined && isMarkedByTypo(past, awards));
+}
+
+/**
+ * A typo that is a colleague's name gets a namesake mark, which means nothing under the corrected name. The mark holds
+ * if another award shows that two people bear that name too.
+ */
+export function isMarkedByTypo(past: PastAward, awards: readonly PastAward[]): boolean {
+  const typo = findAnothersFirstName(past);
+  if (past.namesake === undefined || typo === undefined) return false;
+
+  const showsTwoPeople = (other: PastAward) =>
+    other.namesake === undefined
+      ? other.formerNames?.some(({ name }) => isSameName(name, typo)) === true
+      : isSamePosition(other.namesake, past.namesake) && findAnothersFirstName(other) === undefined;
+  const name = past.correctedTo ?? past.nominee;
+  return !awards.some((other) => isSameName(other.correctedTo ?? other.nominee, name) && showsTwoPeople(other));
+}
+
+function findAnothersFirstName({ formerNames: [first] = [] }: PastAward): string | undefined {
+  return first?.whose === "another" ? first.name : undefined;
 }
 
 function toNameKey(kind: Nominee["kind"], name: string, unitNames: readonly string[]): string {
@@ -76,8 +101,9 @@ export function mayBeAnothersName(
   return areKnownByName && toNameKey(kind, name, unitNames) !== toNameKey(kind, formerName, unitNames);
 }
 
+/** A dossier may spell the name in another way than its decision printed it. */
 export const isAnothersName = (name: string, formerNames: readonly FormerName[] = []): boolean =>
-  formerNames.some((former) => former.name === name && former.whose === "another");
+  formerNames.some((former) => former.whose === "another" && isSameName(former.name, name));
 
 /** Gives each of an award's names, apart from its present one, the last answer about it. */
 export function attachAnswers(
@@ -90,10 +116,12 @@ export function attachAnswers(
     .map((name) => answers.findLast((answer) => answer.name === name) ?? { name });
 }
 
-export const withAnswer = (answers: readonly FormerName[] | undefined, answer: FormerName): FormerName[] => [
-  ...(answers ?? []).filter(({ name }) => name !== answer.name),
-  answer,
-];
+/** Keeps the order of the names, which is oldest first. */
+export function withAnswer(saved: readonly FormerName[] | undefined, answer: FormerName): FormerName[] {
+  const answers = saved ?? [];
+  const isChanged = answers.some(({ name }) => name === answer.name);
+  return isChanged ? answers.map((one) => (one.name === answer.name ? answer : one)) : [...answers, answer];
+}
 
 /** The attribute for a row or a dossier, which most do not have. */
 export const formerNamesIfAny = (formerNames: readonly FormerName[] = []): { formerNames?: FormerName[] } =>

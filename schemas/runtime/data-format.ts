@@ -88,6 +88,7 @@ export const migrations = [
   { name: "recount-pauses", to: 21, scope: "table" },
   { name: "mark-emailed-receipts", to: 21, scope: "table" },
   { name: "move-applicant-pledges", to: 21, scope: "table" },
+  { name: "copy-former-names", to: 21, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

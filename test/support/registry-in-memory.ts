@@ -78,6 +78,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     listPledgesByAlliance: unsupported,
     listPledgeSums: unsupported,
     listPastAwards: (id) => Promise.resolve(pastAwards.filter(({ organisationId }) => organisationId === id)),
+    listUncountedEntries: () => Promise.resolve([]),
     recordAwards: unsupported,
     handOverSeat: unsupported,
     endSeat: unsupported,

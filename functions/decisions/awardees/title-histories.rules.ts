@@ -1,10 +1,11 @@
 import type { Decision } from "#schemas/decision.ts";
+import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
 import { lineageNames, organisationLineage, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { listFormerNames } from "#schemas/rules/decisions/issued-award.rules.ts";
-import { mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
+import { isMarkedByTypo, mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
 import { isTitleOfOneYear } from "./prize-deductions.rules.ts";
 
 /** The titles of a decision's year in its awardees' units, with those units and their predecessors. */
@@ -50,16 +51,21 @@ export function mapTitleHistories(decision: Decision, { rows, units }: YearTitle
     decision.awardees.map(({ nominationId, nominee }) => {
       const lineage = organisationLineage(nominee.organisationId, units);
       const awards = lineage.flatMap(({ id }) => rowsByUnit.get(id) ?? []);
-      const { nominee: printed = nominee.name, formerNames = [] } = rowsByDossier.get(nominationId) ?? {};
-
-      // The wording rules may print a name in another way than an older decision did.
-      const names = formerNames.every(({ whose }) => whose === "own") ? [printed, nominee.name] : [printed];
-      const titles = [...new Set(names)].flatMap((name) =>
-        selectNomineeHistory({ ...nominee, name }, awards, lineageNames(lineage)),
-      );
+      const row = rowsByDossier.get(nominationId);
+      const identities = row ? listIdentities(nominee, row, awards) : [nominee];
+      const titles = identities.flatMap((one) => selectNomineeHistory(one, awards, lineageNames(lineage)));
       return [nominationId, [...new Set(titles)]];
     }),
   );
+}
+
+function listIdentities(submitted: Nominee, row: PastAward, awards: readonly PastAward[]): Nominee[] {
+  const printed = { ...submitted, name: row.nominee };
+  if (isMarkedByTypo(row, awards)) return [printed, { ...printed, namesake: undefined }];
+
+  // The wording rules may print a name in another way than an older decision did.
+  const isSubmittedOwn = (row.formerNames ?? []).every(({ whose }) => whose === "own");
+  return isSubmittedOwn && submitted.name !== printed.name ? [printed, submitted] : [printed];
 }
 
 /** Lists the unanswered names on which each awardee's prize may depend, by nomination id. */

@@ -20,6 +20,7 @@ type Props = {
   readonly dossier: DossierVersion | undefined;
   readonly files: readonly AcceptedFile[];
   readonly history: readonly RecordedAward[];
+  readonly voidedLines: readonly string[];
   readonly results: readonly StageResult[];
   readonly requests: readonly CouncilRequest[];
 };

@@ -9,7 +9,7 @@ import {
   redirectToSubmittedFile,
 } from "#functions/nominations/documents/redirect-to-submitted-file.ts";
 import { listStageResults } from "#functions/nominations/dossier/view/stage-results.rules.ts";
-import { loadAwardHistories } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadAwardHistories, loadVoidedLines } from "#functions/nominations/eligibility/past-awards.ts";
 import { parseSubmissionFileName } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { extractRequests, findAddendumFile } from "#functions/nominations/questions/council-requests.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
@@ -67,6 +67,7 @@ export async function showAwardeeDossier(deps: DepsFrom<typeof dependencies>, re
     dossier,
     files,
     history: histories.get(id) ?? [],
+    voidedLines: await loadVoidedLines(deps, nominee, dossier?.earlierAwards ?? ""),
     results: listStageResults(events),
     requests: extractRequests(events),
   });

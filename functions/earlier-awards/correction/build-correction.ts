@@ -5,6 +5,7 @@ import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry, isVoided, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { NameOwner } from "#schemas/nominations/former-name.ts";
 import type { DecisionNumber, Id } from "#schemas/primitives.ts";
 import { type CertificateWording, pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
@@ -51,6 +52,8 @@ export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index:
 
 export type Change = NumberAndDate & {
   readonly name: string;
+  /** Whose the replaced name is. */
+  readonly whose?: NameOwner | undefined;
   /** By default, the line keeps what earlier corrections set. */
   readonly certificate?: CertificateWording;
   readonly award: AwardCode;
@@ -63,7 +66,7 @@ export type Change = NumberAndDate & {
 export async function buildCorrection(
   deps: BuildDeps,
   { submission, year, nominee, line, scope, old, earlier }: RecordedLine,
-  { name, certificate = line, award, number, date, entered, isForWholePaper, renumbers }: Change,
+  { name, whose, certificate = line, award, number, date, entered, isForWholePaper, renumbers }: Change,
 ): Promise<EarlierAward> {
   const paper = paperIfDifferent(line.answer, { number, date });
   // Otherwise a recorder could have her own line confirmed, by confirming a friend's correction of it.
@@ -99,6 +102,7 @@ export async function buildCorrection(
       ...(renumbers !== undefined && { renumbers }),
       ...(isUnchecked && { recorder: old.entered }),
     },
+    ...(whose && { formerNames: [{ name: line.name, whose, answered: { at: entered.at, by: entered.by.id } }] }),
     ...markIfExtra(await deps.registry.findSeason(submission.seasonId)),
     entered,
     version: 0,

@@ -12,11 +12,12 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { NominationChange } from "#functions/ports/nominations/nominations.ts";
 import type { NumberChange } from "#functions/ports/nominations/submissions.ts";
 import type { CorrectionEffects } from "#functions/ports/registry/earlier-awards.ts";
-import { isVoided, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isVoided, listLineFormerNames, listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Actor } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Account } from "#schemas/registry/registry.ts";
+import { formerNamesIfAny } from "#schemas/rules/former-names.rules.ts";
 import { pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
@@ -74,16 +75,18 @@ export async function prepareCorrection(
   const nomination = nominationId === undefined ? undefined : await deps.nominations.find(nominationId);
   const nextInLine = old && (await findNextInLine(deps, old));
 
+  const names = formerNamesIfAny(await loadLineFormerNames(deps, entry, old));
   const isStillListed = nomination?.provinceSubmission?.id === submissionId;
   const explanation = { formerName: before.name, reason: entry.entered.reason ?? "" };
   const dossier = isStillListed
-    ? await buildDossierChange(deps, nomination, answer, { name, award }, explanation)
+    ? await buildDossierChange(deps, nomination, answer, { name, award, ...names }, explanation)
     : undefined;
 
   const formerPaper = standing && paperIfDifferent(standing, answer);
   return {
     entry: {
       ...entry,
+      ...names,
       number,
       date,
       corrects: { ...corrects, before: { ...before, ...formerPaper } },
@@ -92,6 +95,11 @@ export async function prepareCorrection(
     nextInLine,
     effects: { replaced: old && markReplaced(old, id, answered), answer, dossier, paper },
   };
+}
+
+async function loadLineFormerNames({ earlierAwards }: ConfirmDeps, entry: EarlierAward, old: EarlierAward | undefined) {
+  const earlier = old?.corrects ? [old, ...(await earlierAwards.listByOrganisation(entry.organisationId))] : [];
+  return listLineFormerNames(entry, earlier);
 }
 
 function buildOutcome(
@@ -176,13 +184,21 @@ async function buildDossierChange(
   deps: ConfirmDeps,
   before: Nomination,
   answer: SubmissionAnswer,
-  correction: Omit<NonNullable<Nomination["correction"]>, "paper">,
+  {
+    formerNames,
+    ...correction
+  }: Omit<NonNullable<Nomination["correction"]>, "paper"> & Pick<Nomination, "formerNames">,
   { formerName, reason }: Readonly<Record<"formerName" | "reason", string>>,
 ): Promise<NominationChange> {
   const { at, as: actor } = answer.recorded;
-  const { voidedGrantId: _voidedGrantId, renumberedAnswer: _renumberedAnswer, ...kept } = before;
+  const {
+    voidedGrantId: _voidedGrantId,
+    renumberedAnswer: _renumberedAnswer,
+    formerNames: _formerNames,
+    ...kept
+  } = before;
   const paper = paperIfDifferent(answer, before.grantorAnswer);
-  const after = { ...kept, correction: { ...correction, ...paper }, updatedAt: at };
+  const after = { ...kept, ...formerNamesIfAny(formerNames), correction: { ...correction, ...paper }, updatedAt: at };
   // The store of earlier awards writes it, in the transaction of the correction.
   checkEdit({ before, after });
 

@@ -46,7 +46,7 @@ export function CorrectionPage({ unit, submission, line, others, isPaperOnly, fo
       <Form form={form} action={correctionPath(submission, line.entry)}>
         <FormFields
           form={form}
-          names={["name", "salutation", "position", "merit", "award", "number", "date", "wholePaper"]}
+          names={["name", "whose", "salutation", "position", "merit", "award", "number", "date", "wholePaper"]}
         />
         <LineList lines={others} />
         <FormFields form={form} names={["reason"]} />

@@ -1,5 +1,6 @@
 import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { maxLongNameChars, maxNameChars } from "#functions/nominations/commendation/commendation.messages.ts";
+import { type NameQuestion, nameOwnerFieldIfRenamed } from "#functions/nominations/former-names/name-question.rules.ts";
 import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { parsePaperNumber } from "#functions/nominations/province-submission/paper-number.rules.ts";
@@ -86,10 +87,10 @@ export function readCertificateWording(
 /** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
 export function correctionForm(
   language: Language,
-  corrected: CorrectedLine & { readonly listed: SubmissionEntry },
+  corrected: CorrectedLine & { readonly listed: SubmissionEntry; readonly question: NameQuestion },
   today: LocalDate,
 ) {
-  const { submission, listed, line, others, isPaperOnly } = corrected;
+  const { submission, listed, line, others, isPaperOnly, question } = corrected;
   const { kind } = submission;
   const paper =
     kind === "decision" ? decisionFields(language, submission, today) : paperFields(language, submission, today);
@@ -102,6 +103,7 @@ export function correctionForm(
   const options = codes.map((value) => ({ value, label: getAward(value).name[language] }));
   return defineForm(language, {
     name: field.when(!isPaperOnly, name),
+    whose: field.when(!isPaperOnly, nameOwnerFieldIfRenamed(language, question)),
     ...certificateFields(language, corrected),
     award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
     number: field.when(asksPaper(line), paper.number),

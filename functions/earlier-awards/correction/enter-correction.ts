@@ -1,4 +1,7 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
+import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import { formerNameMessages } from "#functions/nominations/former-names/former-names.messages.ts";
+import { buildNameQuestion, needsAnswer } from "#functions/nominations/former-names/name-question.rules.ts";
 import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findRenumberingObstacle } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
 import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
@@ -35,7 +38,7 @@ type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registr
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
 
 /** What a line says once it is corrected. */
-type Wording = Required<Pick<Change, "award" | "certificate" | "date" | "name" | "number">>;
+type Wording = Required<Pick<Change, "award" | "certificate" | "date" | "name" | "number" | "whose">>;
 
 /** Saves the correction of one line of a recorded paper as a draft entry, with that paper's scan. */
 export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest): Promise<Reply> {
@@ -51,8 +54,10 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
     const answer = citeLine(submission, line.answer);
     const others = await loadOtherLines(deps, judge, recorded);
     const shown = { submission, line, others, isPaperOnly: right === "paper" };
+    const former = { ...recorded.nominee, name: line.name };
+    const question = buildNameQuestion(former, recorded.old?.id, await loadUnitAwards(deps, former));
     return serveForm(request, {
-      form: correctionForm(language, { ...shown, listed }, toLocalDate(deps.clock.now())),
+      form: correctionForm(language, { ...shown, listed, question }, toLocalDate(deps.clock.now())),
       defaults: {
         name: line.name,
         ...pickCertificateWording(line),
@@ -69,10 +74,12 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         const certificate = readCertificateWording(shown, values, request.form);
         const refuse = (error: string) => ({ errors: shown.isPaperOnly ? { number: error } : { name: error } });
 
-        const wording = { name, certificate, award, number, date };
+        const isAsked = needsAnswer(question, name);
+        const wording = { name, whose: isAsked ? values.whose : undefined, certificate, award, number, date };
         if (open && isResubmission(open, wording, reason)) return routes.earlierAward(open.id);
         if (open) return { ...refuse(correctionMessages[language].alreadyOpen), status: 409 };
         if (changesNothing(recorded, wording)) return refuse(correctionMessages[language].unchanged);
+        if (isAsked && !wording.whose) return { errors: { whose: formerNameMessages[language].unchosen(line.name) } };
 
         const newNumber = findNewDecisionNumber(submission, wording);
         const obstacle = newNumber && (await findRenumberingObstacle(deps, submission, newNumber));
@@ -119,7 +126,8 @@ function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording)
 function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {
   const hasSameName =
     open.nominee === wording.name && isSameCertificateWording(open.corrects ?? {}, wording.certificate);
-  const hasSameGrant = hasSameName && open.corrects?.award === wording.award;
+  const hasSameAnswer = open.formerNames?.[0]?.whose === wording.whose;
+  const hasSameGrant = hasSameName && hasSameAnswer && open.corrects?.award === wording.award;
   return hasSameGrant && open.entered.reason === reason && isSamePaper(open, wording);
 }
 

@@ -46,6 +46,12 @@ export function withEnteredAward(earlierAwards: string, award: PastAward): strin
   return [...others, entered].join("\n");
 }
 
+export const withoutLines = (earlierAwards: string, omitted: readonly string[]): string =>
+  earlierAwards
+    .split("\n")
+    .filter((line) => !omitted.includes(line))
+    .join("\n");
+
 const findDecisionNumber = (text: string): string => normaliseForSearch(decisionNumberPattern.exec(text)?.[0] ?? "");
 
 /** A session stores this for hundreds of nominees. The dossier has the whole text. */

@@ -30,6 +30,8 @@ export type NominationObstacle =
   | ({ readonly kind: "duplicate" } & FirstDossier)
   /** One of the listed earlier awards has since been revoked. */
   | { readonly kind: "award-revoked"; readonly line: string; readonly decision: string }
+  /** One of them came from a record that has since been refused, withdrawn or corrected. */
+  | { readonly kind: "award-voided"; readonly line: string }
   | { readonly kind: "unit-ended"; readonly until: LocalDate }
   | MissingPledgeObstacle
   | CompetenceObstacle

@@ -14,10 +14,12 @@ import {
   lineageNames,
   classifyNominee,
 } from "#schemas/rules/award-history.rules.ts";
+import { isMarkedByTypo } from "#schemas/rules/former-names.rules.ts";
 import type { Candidate, EarlierAwards } from "#schemas/votes/session.ts";
-import { listDeclaredAwards, summariseDeclaredAwards } from "./declared-awards.rules.ts";
+import { listDeclaredAwards, summariseDeclaredAwards, withoutLines } from "./declared-awards.rules.ts";
 import { loadLineages } from "./load-lineages.ts";
 import { formatPastAwards } from "./new-nomination.rules.ts";
+import { findVoidedLines } from "./voided-lines.rules.ts";
 
 type Nominee = Pick<Candidate, "nominationId" | "kind" | "name" | "namesake" | "organisationId">;
 
@@ -28,20 +30,21 @@ export async function attachPastAwards(
   nominations: readonly Pick<ListedNomination, "earlierAwards" | "id">[],
 ): Promise<Candidate[]> {
   const unitIds = [...new Set(candidates.map(({ organisationId }) => organisationId))];
-  const [units, waiting] = await Promise.all([
+  const [units, entries] = await Promise.all([
     loadAwardsByUnit(deps, unitIds),
     // The queue of waiting entries has only one of each answer. These reads are the histories' own.
-    mapInBatches(unitIds, deps.earlierAwards.listByOrganisation).then((entries) =>
-      entries.flat().filter(({ state, corrects }) => state === "waiting" && !corrects),
-    ),
+    mapInBatches(unitIds, deps.earlierAwards.listByOrganisation).then((lists) => lists.flat()),
   ]);
   const texts = new Map(nominations.map(({ id, earlierAwards }) => [id, earlierAwards]));
   return candidates.map((candidate) => {
     const { awards = [], names = [] } = units.get(candidate.organisationId) ?? {};
     const history = selectNomineeHistory(candidate, awards, names);
-    const ofUnit = waiting.filter(({ organisationId }) => organisationId === candidate.organisationId);
-    const entered = selectEnteredHistory(candidate, ofUnit.map(toPastAward), { awards, names });
-    const typed = listDeclaredAwards(texts.get(candidate.nominationId) ?? "", entered);
+    const ofUnit = entries.filter(({ organisationId }) => organisationId === candidate.organisationId);
+    const waiting = ofUnit.filter(({ state, corrects }) => state === "waiting" && !corrects);
+    const entered = selectEnteredHistory(candidate, waiting.map(toPastAward), { awards, names });
+    const earlierAwards = texts.get(candidate.nominationId) ?? "";
+    const voided = findVoidedLines({ nominee: candidate, earlierAwards }, { awards, names }, ofUnit);
+    const typed = listDeclaredAwards(withoutLines(earlierAwards, voided), entered);
     const text = [...typed, formatPastAwards(entered)].join("\n").trim();
     return {
       ...candidate,
@@ -125,13 +128,29 @@ export async function loadFormerWordings(
   return listFormerWordings(selectStandingCorrections(entries.flat()));
 }
 
+/** Loads the lines of a dossier's text whose record no longer gives them to its nominee. The reads are her history's. */
+export async function loadVoidedLines(
+  deps: Pick<Deps, "registry">,
+  nominee: Omit<Nominee, "nominationId">,
+  earlierAwards: string,
+): Promise<string[]> {
+  if (earlierAwards === "") return [];
+  const { organisationId } = nominee;
+  const [unit, known] = await Promise.all([loadUnitAwards(deps, nominee), loadLineages(deps, [organisationId])]);
+  const lineage = organisationLineage(organisationId, known);
+  const entries = await mapInBatches(lineage, ({ id }) => deps.registry.listUncountedEntries(id));
+  return findVoidedLines({ nominee, earlierAwards }, unit, entries.flat());
+}
+
 /** Lists the people of a unit who won an award as namesakes of another. */
 export function listAwardedNamesakes(
   awards: readonly PastAward[],
 ): { readonly name: string; readonly namesake: string }[] {
-  return awards.flatMap(({ nominee, correctedTo = nominee, namesake }) =>
-    namesake === undefined ? [] : { name: correctedTo, namesake },
-  );
+  return awards
+    .filter((past) => !isMarkedByTypo(past, awards))
+    .flatMap(({ nominee, correctedTo = nominee, namesake }) =>
+      namesake === undefined ? [] : { name: correctedTo, namesake },
+    );
 }
 
 /** Loads a nominee's current classification for the fairness reports: first-time, and cooperative or not. */

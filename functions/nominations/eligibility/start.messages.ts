@@ -191,6 +191,8 @@ const obstacleMessages = defineMessages({
       `Đơn vị được đăng ký thi đua năm ${year} muộn nhưng chưa ký giao ước. Mở “Hồ sơ của tôi” rồi bấm “Đăng ký thi đua”; ký xong thì đề nghị được ngay.`,
     neverPledged: (year: number, until: string) =>
       `Đơn vị không ký giao ước thi đua năm ${year}, và hạn đăng ký đã hết ngày ${until}, nên không được đề nghị xét tặng cờ và danh hiệu thi đua của năm. Nếu có lý do chính đáng, xin gọi số điện thoại ở cuối trang để được đăng ký muộn. Bằng khen, Kỷ niệm chương vẫn đề nghị được.`,
+    awardVoided: (line: string) =>
+      `“${line}” đã bị từ chối, rút hoặc đính chính. Hãy bỏ dòng này ở phần “Tên và khen thưởng đã có” của nội dung đề nghị, chọn dòng đã đính chính nếu có, rồi nộp.`,
     awardRevoked: (line: string, decision: string) =>
       `“${line}” đã bị thu hồi theo Quyết định số ${decision}. Hãy bỏ dòng này ở phần “Tên và khen thưởng đã có” của nội dung đề nghị, rồi nộp.`,
     unitRefused:
@@ -225,6 +227,8 @@ const obstacleMessages = defineMessages({
       `Your unit may register late for ${year} and has not signed the pledge. Open “My nominations” and press “Register”; then you can nominate at once.`,
     neverPledged: (year: number, until: string) =>
       `Your unit did not sign the pledge for ${year}, and registration ended on ${until}, so it cannot nominate for the flag or a title of the year. If there is a good reason, call the number at the end of this page to be admitted late. Certificates of merit and the medal are open to you.`,
+    awardVoided: (line) =>
+      `“${line}” was refused, withdrawn or corrected. Please remove this line from the earlier awards, choose the corrected one if there is one, then submit.`,
     awardRevoked: (line, decision) =>
       `“${line}” was revoked by decision ${decision}. Please remove this line from the earlier awards, then submit.`,
     unitRefused:
@@ -258,6 +262,8 @@ export function formatObstacle(obstacle: NominationObstacle, language: Language)
       return sentences.grantedBefore(obstacle.year);
     case "years-missing":
       return sentences.yearsMissing(awardTitle(obstacle.award, language), obstacle.years.join(", "));
+    case "award-voided":
+      return sentences.awardVoided(obstacle.line);
     case "award-revoked":
       return sentences.awardRevoked(obstacle.line, obstacle.decision);
     case "duplicate":

@@ -18,7 +18,7 @@ import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { judgeDossierSubmitAttempt, type SubmitAttemptStatus } from "../submit/timely-attempt.rules.ts";
 import { certificateObstacles, checkEligibility, type NominationObstacle, unitObstacles } from "./eligibility.rules.ts";
 import { findRevokedAwardLines } from "./new-nomination.rules.ts";
-import { loadUnitAwards } from "./past-awards.ts";
+import { loadUnitAwards, loadVoidedLines } from "./past-awards.ts";
 
 type Preloaded = {
   /** The owner's nominations in the season. */
@@ -67,9 +67,10 @@ export async function loadSubmitObstacles(
     return { gaps, obstacles: [...requireFacts(false), ...duplicate, ...certificateObstacles(award, submittedAwards)] };
   }
 
-  const [campaign, { awards, names }, unpledged, press] = await Promise.all([
+  const [campaign, { awards, names }, voidedLines, unpledged, press] = await Promise.all([
     registry.findSeasonCampaign(season),
     loadUnitAwards({ registry }, nominee),
+    loadVoidedLines({ registry }, nominee, nomination.earlierAwards),
     findPledgeObstacles({ registry, clock }, { season, award, owner }),
     loadSubmitAttemptStatus({ nominations, clock, hasher }, nomination),
   ]);
@@ -89,6 +90,7 @@ export async function loadSubmitObstacles(
       ...unitObstacles(owner, day),
       ...checkEligibility({ season, campaign, award, nominee, pastAwards, submittedAwards, lastDay }, pressDay),
       ...findRevokedAwardLines(nomination, pastAwards),
+      ...voidedLines.map((line) => ({ kind: "award-voided", line }) as const),
       ...unpledged,
     ],
     pressedAt,

@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const formerNameMessages = defineMessages({
   vi: {
     title: "Tên trước khi sửa",
-    lead: "Câu trả lời quyết định khen thưởng nào được tính chung khi xét điều kiện và tính tiền thưởng. Văn bản đã ký không thay đổi.",
+    lead: "Tùy câu trả lời, khen thưởng ghi hai tên được tính chung hay riêng khi xét điều kiện và tính tiền thưởng. Văn bản đã ký không thay đổi.",
     individual: {
       question: (name: string) => `“${name}” có phải tên của một người khác trong đơn vị không?`,
       own: "Không, vẫn là người này",
@@ -28,6 +28,7 @@ export const formerNameMessages = defineMessages({
     openTitle: "Cần trả lời tên cũ là của ai",
     openWhy: "Khi chưa trả lời, khen thưởng ghi hai tên được tính riêng, nên có thể bị tặng hoặc chi thưởng hai lần.",
     lastAnswer: (name: string, at: string) => `Trả lời lần cuối: ${name}, ${at}.`,
+    tooLate: "Khen thưởng này vừa được đính chính hoặc rút, nên câu trả lời chưa được lưu. Xin quay lại để xem",
     save: "Lưu câu trả lời",
     back: "Quay lại",
   },
@@ -58,6 +59,7 @@ export const formerNameMessages = defineMessages({
     openTitle: "Say whose the old name is",
     openWhy: "Until then, awards under the two names count apart, so one may be granted or paid twice.",
     lastAnswer: (name, at) => `Last answered by ${name}, ${at}.`,
+    tooLate: "This award was just corrected or withdrawn, so your answer was not saved. Go back to see it",
     save: "Save the answer",
     back: "Back",
   },

@@ -20,8 +20,8 @@ type CorrectedAward = {
   readonly former: ListedFormerName;
   /** The page that lists its former names. */
   readonly backPath: string;
-  /** Writes the answer to all the award's records in one transaction. */
-  readonly save: (answer: FormerName) => Promise<void>;
+  /** Writes the answer to all the award's records in one transaction. Undefined if it has been replaced or withdrawn. */
+  readonly save: ((answer: FormerName) => Promise<void>) | undefined;
 };
 
 /** Gives or changes the answer about one former name of an award that is already corrected. */
@@ -39,6 +39,8 @@ export async function serveNameQuestion(
     stored: { whose: former.whose },
     render: (form) => FormerNamePage({ former, form, backPath }),
     save: async ({ whose }) => {
+      if (!save) return { errors: { whose: formerNameMessages[language].tooLate }, status: 409 };
+
       const answered = { at: deps.clock.now(), by: request.viewer.person.id };
       if (whose !== former.whose) await save({ name: former.name, whose, answered });
       await refreshUnitConcerns(deps, [nominee.organisationId]);

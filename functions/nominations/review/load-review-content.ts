@@ -7,7 +7,7 @@ import { loadNomineeUnit } from "../dossier/load-nominee-unit.ts";
 import { extractAnsweredObjections } from "../dossier/objections.rules.ts";
 import { loadResubmission } from "../dossier/view/load-resubmission.ts";
 import { listStageResults } from "../dossier/view/stage-results.rules.ts";
-import { loadPastAwards } from "../eligibility/past-awards.ts";
+import { loadPastAwards, loadVoidedLines } from "../eligibility/past-awards.ts";
 import { extractConsultations } from "../questions/offices.rules.ts";
 import { extractQuestions } from "../questions/questions.rules.ts";
 import type { ReviewContext } from "./load-review.ts";
@@ -29,9 +29,10 @@ export async function loadReviewContent(
   ]);
   if (!dossier) return undefined;
   const { season, person, body, owner, nomineeUnit, pledge, history } = shown;
-  const [concerns, resubmission] = await Promise.all([
+  const [concerns, resubmission, voidedLines] = await Promise.all([
     loadDossierConcerns(deps, nomination),
     loadResubmission(deps, dossier, events),
+    loadVoidedLines(deps, nomination.nominee, dossier.earlierAwards),
   ]);
   return {
     nomination,
@@ -46,6 +47,7 @@ export async function loadReviewContent(
     files,
     resubmission,
     history,
+    voidedLines,
     results: listStageResults(events),
     questions: extractQuestions(events),
     consulted: extractConsultations(events, now),

@@ -28,6 +28,7 @@ export type ReviewContent = {
   readonly resubmission: Resubmission | undefined;
   readonly results: readonly StageResult[];
   readonly history: readonly PastAward[];
+  readonly voidedLines?: readonly string[];
   readonly concerns: readonly Concern[];
   readonly questions: readonly Question[];
   /** Questions to outside offices about the nominee. */

@@ -39,6 +39,8 @@ export type EarlierAwardStore = AwardListStore & {
    */
   readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
   readonly listPageByState: (state: "waiting" | "confirmed", cursor?: string) => Lagging<Page<EarlierAward>>;
+  /** Saves a change that no hash covers, together with the dossier that repeats it. Throws `StaleWrite` on a conflict. */
+  readonly saveWithDossier: (entry: EarlierAward, dossier: NominationChange | undefined) => Promise<void>;
   /**
    * Saves the next version of an entry. With `logged`, its new state and its hash go to the seat log in the same
    * transaction, which also saves `nextInLine` and `correction`. Throws `StaleWrite` on a conflict.

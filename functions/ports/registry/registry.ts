@@ -1,3 +1,4 @@
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { LegalChange } from "#schemas/law/legal-register.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
@@ -170,6 +171,8 @@ export type Registry = PledgeStore & {
   readonly findCampaignsForSeasons: (seasons: readonly Pick<Season, "campaignId">[]) => Promise<Campaign[]>;
   /** Lists decided and imported awards, and the entered ones that are confirmed. */
   readonly listPastAwards: (organisationId: string) => Promise<PastAward[]>;
+  /** Lists the entries that are not confirmed. It shares its query with `listPastAwards`. */
+  readonly listUncountedEntries: (organisationId: string) => Promise<EarlierAward[]>;
   /** Records awards that were decided in this system. Idempotent: each award is counted once. */
   readonly recordAwards: (awards: readonly PastAward[]) => Promise<void>;
   /**

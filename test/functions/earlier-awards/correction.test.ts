@@ -65,7 +65,7 @@ async function openForm(who: string, paperId: string, fields?: Fields, line = "0
     enterAward(deps, aRequest(who, `submission=${paperId}&line=${line}`, { unit: "htx-po-ko" }, posted));
   if (!fields) return request();
   const recorded = mapAnsweredLines(await deps.submissions.listAnswers(paperId)).get(Number(line))?.answer;
-  return request({ number: recorded?.number ?? "", date: "10/10/2022", ...fields });
+  return request({ number: recorded?.number ?? "", date: "10/10/2022", whose: "another", ...fields });
 }
 
 const act = (who: string, id: string, action: string) =>

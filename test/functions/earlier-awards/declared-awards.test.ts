@@ -4,10 +4,14 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { describeNomination } from "#functions/nominations/achievement-report/describe-nomination.handler.ts";
 import { addCheckedFile } from "#functions/nominations/documents/files.rules.ts";
+import { DossierSummary } from "#functions/nominations/dossier/view/dossier-reading.page.tsx";
 import { listDeclaredAwards } from "#functions/nominations/eligibility/declared-awards.rules.ts";
+import { attachPastAwards, loadVoidedLines } from "#functions/nominations/eligibility/past-awards.ts";
 import { startNomination } from "#functions/nominations/start/start-nomination.handler.ts";
+import { htmlReply } from "#functions/platform/reply.ts";
 import type { ParsedRequest } from "#functions/platform/request.ts";
 import { showCandidateDossier } from "#functions/votes/ballot/show-candidate-dossier.handler.ts";
+import type { Candidate } from "#schemas/votes/session.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
@@ -99,6 +103,33 @@ it("shows on the ballot what a dossier declares and what waits for confirmation"
   expect(text).toContain(
     "Giấy khen của Sở, 2017; Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020",
   );
+});
+
+it("tells the reviewer that a submitted award was refused, and keeps it off the ballot's list", async () => {
+  const entered = "Bằng khen của UBND tỉnh, 2019, 178/QĐ-UBND của UBND tỉnh, ngày 08/05/2020";
+  const earlierAwards = `Giấy khen của Sở, 2017\n${entered}`;
+  const nomination = await deps.nominate(1, "kon-tum", { earlierAwards });
+  await enter("htx-kon-tum", "desk");
+  await deps.earlierAwards.save({ ...(await deps.earlierAwards.find(anId("e", 1)))!, state: "refused" });
+
+  const voidedLines = await loadVoidedLines(deps, nomination.nominee, earlierAwards);
+  const reading = {
+    award: nomination.award,
+    dossier: { earlierAwards },
+    voidedLines,
+    concerns: [],
+    history: [],
+    results: [],
+  };
+  const { text } = parsePage(await htmlReply(asOfficer({}).pageContext, DossierSummary, reading as never));
+  expect(text).toContain(
+    `chưa xác nhận Giấy khen của Sở, 2017 Khen thưởng đã bị từ chối hoặc rút, không được tính ${entered}`,
+  );
+
+  const candidate = { ...nomination.nominee, nominationId: nomination.id } as Candidate;
+  expect(await attachPastAwards(deps, [candidate], [nomination])).toMatchObject([
+    { declaredAwards: "Giấy khen của Sở, 2017" },
+  ]);
 });
 
 it("offers an award that the alliance recorded apart from the self-declared ones", async () => {

@@ -90,7 +90,7 @@ async function recordPaper(names = three, award: AwardCode = "MERIT_PROVINCE") {
         who,
         `submission=${paperId}&line=${line}`,
         { unit: unitOf(lines[line]!.name) },
-        fields && { date: "10/10/2022", ...fields },
+        fields && { date: "10/10/2022", whose: "another", ...fields },
       ),
     );
   return {

@@ -57,6 +57,10 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       limit: pageSizes[state],
       cursor,
     }),
+  saveWithDossier: async (entry, dossier) => {
+    const dossierWrites = dossier ? (await prepareNominationSave(table, dossier)).writes : [];
+    await table.write([...(await buildWrites(table, entry)), ...dossierWrites]);
+  },
   save: async (entry, logged) => {
     if (!logged) {
       await table.write(await buildWrites(table, entry));

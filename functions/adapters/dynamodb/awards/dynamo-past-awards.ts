@@ -27,7 +27,9 @@ export function listAwardHistory(table: WorkTable, organisationId: string): Prom
 /** Awards per transaction. Each may also update one total. */
 const batchSize = 50;
 
-export function createPastAwardMethods(table: WorkTable): Pick<Registry, "listPastAwards" | "recordAwards"> {
+export function createPastAwardMethods(
+  table: WorkTable,
+): Pick<Registry, "listPastAwards" | "listUncountedEntries" | "recordAwards"> {
   const recordBatch = async (granted: readonly PastAward[]): Promise<void> => {
     const firstRows = await Promise.all(granted.map((award) => table.get(PastAward, buildAwardKey(award))));
     const awards = granted.map((award, index): PastAward =>
@@ -58,6 +60,10 @@ export function createPastAwardMethods(table: WorkTable): Pick<Registry, "listPa
         return row.state === "confirmed" && !row.isInRegistryFile ? [toPastAward(row)] : [];
       });
     },
+    listUncountedEntries: async (organisationId) =>
+      (await listAwardHistory(table, organisationId)).flatMap((row) =>
+        row.state === undefined || row.state === "confirmed" ? [] : [row],
+      ),
     recordAwards: async (awards) => {
       const uniqueAwards = [...new Map(awards.map((award) => [serialiseKey(award), award])).values()];
       for (const batch of splitIntoBatches(uniqueAwards, batchSize)) await retryOnConflict(() => recordBatch(batch));

@@ -18,6 +18,7 @@ import { listClusterYears } from "./list-cluster-years.ts";
 import { listKeyExpiries } from "./list-key-expiries.ts";
 import { listOpenQuestions } from "./list-open-questions.ts";
 import { numberNominations } from "./number-nominations.ts";
+import { copyFormerNames } from "./papers/copy-former-names.ts";
 import { markBlankPapers } from "./papers/mark-blank-papers.ts";
 import { indexPhones } from "./registry/index-phones.ts";
 import { linkLoadedMergers } from "./registry/link-loaded-mergers.ts";
@@ -81,6 +82,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "mark-blank-papers": markBlankPapers,
   "rekey-queues": indexNominations,
   "recount-pauses": countOpenNominations,
+  "copy-former-names": copyFormerNames,
   "mark-emailed-receipts": markEmailedReceipts,
   "move-applicant-pledges": moveApplicantPledges,
 };

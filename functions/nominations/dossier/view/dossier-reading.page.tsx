@@ -15,7 +15,7 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { writingMessages, writtenByRows } from "../../achievement-report/writing.messages.ts";
 import { ConcernNotice } from "../../concerns/concerns.page.tsx";
 import { isWholeScan, nameScannedPapers } from "../../documents/whole-scan.rules.ts";
-import { type RecordedAward, summariseDeclaredAwards } from "../../eligibility/declared-awards.rules.ts";
+import { type RecordedAward, summariseDeclaredAwards, withoutLines } from "../../eligibility/declared-awards.rules.ts";
 import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
 import {
   citeProvinceSubmission,
@@ -46,6 +46,8 @@ type Props = {
   readonly history: readonly RecordedAward[];
   /** As a session stored them. Without this, they are taken from the dossier. */
   readonly declaredAwards?: string | undefined;
+  /** The lines of the dossier's earlier awards whose records were voided. The submitted text cannot change. */
+  readonly voidedLines?: readonly string[];
   readonly results: readonly StageResult[];
   /** A wide screen unfolds the achievement report. */
   readonly opensReport?: boolean;
@@ -64,7 +66,8 @@ export const DossierReading = (props: Props) => (
 /** Earlier awards are a fact of the summary. Every other concern is a notice above it. */
 export function DossierSummary(props: Props) {
   const { language } = usePageContext();
-  const { nomination, dossier, concerns, history } = props;
+  const { nomination, dossier, concerns, history, voidedLines = [] } = props;
+  const unanswered = withoutLines(dossier?.earlierAwards ?? "", voidedLines);
   return (
     <>
       <ConcernNotice concerns={concerns.filter(({ kind }) => kind !== "earlier-awards")} />
@@ -75,7 +78,8 @@ export function DossierSummary(props: Props) {
         appraisedScore={nomination?.appraisedScore}
         results={withConferenceVotes(props.results, nomination?.clusterVotes)}
         history={describeHistory(props, language)}
-        declaredAwards={props.declaredAwards ?? summariseDeclaredAwards(dossier?.earlierAwards ?? "", history)}
+        declaredAwards={props.declaredAwards ?? summariseDeclaredAwards(unanswered, history)}
+        voidedAwards={summariseDeclaredAwards(voidedLines.join("\n"), history)}
         titleHidden
       />
     </>

@@ -9,6 +9,7 @@ export const summaryCardMessages = defineMessages({
       return sessionId === undefined ? "Đồng ý" : "Được chọn";
     },
     earlierAwards: "Đã được khen",
+    voidedAwards: "Khen thưởng đã bị từ chối hoặc rút, không được tính",
     declaredAwards: "Khen thưởng tự khai, chưa xác nhận",
   },
   en: {
@@ -18,6 +19,7 @@ export const summaryCardMessages = defineMessages({
       return sessionId === undefined ? "Approved" : "Chosen";
     },
     earlierAwards: "Earlier awards",
+    voidedAwards: "Refused or withdrawn awards, which do not count",
     declaredAwards: "Declared awards, not yet confirmed",
   },
 });

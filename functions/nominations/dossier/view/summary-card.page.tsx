@@ -23,13 +23,14 @@ type Props = {
   readonly history?: string | undefined;
   /** The awards that only the dossier names. */
   readonly declaredAwards?: string;
+  readonly voidedAwards?: string;
   readonly titleHidden?: boolean;
 };
 
 /** The evidence at a glance, the same for everyone who decides. */
 export function SummaryCard(props: Props) {
   const { language } = usePageContext();
-  const { merit, results = [], history, declaredAwards = "", titleHidden = false } = props;
+  const { merit, results = [], history, declaredAwards = "", voidedAwards = "", titleHidden = false } = props;
   const messages = summaryCardMessages[language];
 
   const lines = props.scores?.lines ?? [];
@@ -54,6 +55,7 @@ export function SummaryCard(props: Props) {
     ...(declaredAwards === ""
       ? []
       : [{ label: messages.declaredAwards, value: <span lang="vi">{declaredAwards}</span> }]),
+    ...(voidedAwards === "" ? [] : [{ label: messages.voidedAwards, value: <span lang="vi">{voidedAwards}</span> }]),
   ];
   if (merit === undefined && !hasScores && rows.length === 0) return null;
 

@@ -13,6 +13,7 @@ import { findUnprintableTexts, type UnprintableText } from "#schemas/values/prin
 import { citeSubmission } from "../province-submission.rules.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
+import { loadStandingPapers } from "./load-standing-papers.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
 import { storePaperFile, storePaperPdf } from "./store-paper-files.ts";
 import { buildSubmissionDocument, formatIssuerName, type Listed, sortAsPrinted } from "./submission-document.rules.ts";
@@ -75,8 +76,13 @@ export async function drawAndStore(deps: DrawDeps, posted: DrawInput): Promise<D
   // The entries follow the printed order, by which the bundle tells namesakes apart.
   const listed = kind === "decision" ? facts.nominations : sortAsPrinted(facts.nominations);
   const unmarked = buildEntries({ ...input, listed }, facts.organisations);
+  const unitIds = listed.map(({ nominee }) => nominee.organisationId);
+  const others = await loadStandingPapers(deps, selectOtherDecisions(input), unitIds);
   const buildContent = (ignored: readonly ProvinceSubmission[]) => {
-    const marked = markRepeatedNames(unmarked, selectOtherDecisions(input, ignored));
+    const marked = markRepeatedNames(
+      unmarked,
+      others.filter(({ paper }) => !ignored.includes(paper)),
+    );
     return { entries: marked, contentHash: deps.hasher(canonicalJson({ document, entries: marked })) };
   };
   const drafts = selectSameSeasonAndKind(input).filter(({ state }) => state === "drawn");
@@ -149,14 +155,9 @@ function selectSameSeasonAndKind({ existing, season, kind }: DrawInput): Provinc
 }
 
 /** Selects the year's other decisions, in which a new decision may repeat a name. */
-function selectOtherDecisions(
-  { existing, season, kind }: DrawInput,
-  replaced: readonly ProvinceSubmission[],
-): ProvinceSubmission[] {
+function selectOtherDecisions({ existing, season, kind }: DrawInput): ProvinceSubmission[] {
   if (kind !== "decision") return [];
-  return existing.filter(
-    (one) => one.kind === kind && one.year === season.year && one.state !== "replaced" && !replaced.includes(one),
-  );
+  return existing.filter((one) => one.kind === kind && one.year === season.year && one.state !== "replaced");
 }
 
 /** Stores a paper's PDFs, and the text of a list that it was drawn from. */

@@ -7,6 +7,9 @@ import {
 import { normalisePersonName, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 
+/** A paper's lines as they stand. They are kept beside it, so that nothing can save them in place of its own. */
+export type StandingPaper = { readonly paper: ProvinceSubmission; readonly lines: readonly SubmissionEntry[] };
+
 /**
  * An unsigned list, or one of an earlier release, may give the same person another mark, and a unit may have been
  * renamed. An outsider's mark is all that tells her from the alliance's officers.
@@ -20,9 +23,9 @@ function toKey({ name, nominee, isOutsider }: SubmissionEntry): string {
 /** Marks the entries that one of the other decisions lists too. A second merit may be meant. */
 export function markRepeatedNames(
   entries: readonly SubmissionEntry[],
-  decisions: readonly ProvinceSubmission[],
+  decisions: readonly StandingPaper[],
 ): SubmissionEntry[] {
-  const listedIn = new Map(decisions.flatMap((decision) => decision.entries.map((entry) => [toKey(entry), decision])));
+  const listedIn = new Map(decisions.flatMap(({ paper, lines }) => lines.map((line) => [toKey(line), paper])));
   return entries.map((entry) => {
     const decision = listedIn.get(toKey(entry));
     if (!decision) return entry;

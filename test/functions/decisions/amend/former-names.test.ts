@@ -1,14 +1,19 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { copyFormerNames } from "#functions/adapters/dynamodb/migrations/papers/copy-former-names.ts";
+import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { correctName } from "#functions/decisions/amend/correct-name.ts";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { localConfig } from "#infra/local/host/local-config.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { endedDecisionDigest } from "#schemas/rules/decisions/decision-digest.rules.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
+import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { createTitlesWorld, type TitlesWorld } from "../standing/titles-world.ts";
 
 let world: TitlesWorld;
@@ -61,6 +66,17 @@ it("pays a colleague in full whose name was the typo, and follows a changed answ
   ]);
 });
 
+it.each(["earlier", "later"] as const)("pays once if a typo marked the %s title as a namesake's", async (which) => {
+  const grant = (award: AwardCode, isMistyped: boolean) =>
+    world.grant(award, isMistyped ? { ...person(typo), namesake: "Kế toán" } : person(right));
+  const titles = {
+    earlier: await grant("WORKER_ADV", which === "earlier"),
+    later: await grant("FIGHTER_BASE", which === "later"),
+  };
+  await world.rename(titles[which], right, "another");
+  expect(await world.readPrize(titles.later)).toBe(deducted);
+});
+
 it("pays once if the other title bears the middle name of two amendments", async () => {
   const earlier = await world.grant("WORKER_ADV", person(typo));
   await world.rename(earlier, right, "own");
@@ -92,6 +108,15 @@ it("links nothing by an amendment without an answer, and asks on its pages and o
   const terms = { reason: "Đánh máy nhầm.", basis: "Luật", askedBy: "Ban Tổ chức", nominationIds: [] };
   await startAmendment(world.deps, { id, original: earlier.id, act: "correct", changes, ...terms });
   const amendment = await world.deps.publish(await world.deps.getDecision(id));
+
+  // An older release's row has no former names until it is migrated.
+  await world.deps.registry.recordAwards([
+    {
+      ...(await world.deps.registry.listPastAwards("htx-quy-anh")).find(({ correctedTo }) => correctedTo)!,
+      formerNames: undefined,
+    },
+  ]);
+  await copyFormerNames({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
 
   const listAsking = async () => [
     ...(await Promise.all([earlier, amendment].map(openPage))).map(({ text }) => text.includes("Cần trả lời tên cũ")),

@@ -1,7 +1,7 @@
 import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
-import type { AwardCode } from "#schemas/catalogue/awards.ts";
+import type { AwardCode, NomineeKind } from "#schemas/catalogue/awards.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { submissionFixture } from "#test/functions/nominations/province-submission/submission-fixture.ts";
@@ -35,11 +35,21 @@ export async function createProvinceWorld() {
   let dossierCount = 0;
 
   /** Files a paper on one dossier for each name. The names must be in the paper's order. */
-  async function filePaper(award: AwardCode, names: readonly string[], number: string) {
+  async function filePaper(
+    award: AwardCode,
+    names: readonly string[],
+    number: string,
+    nomineeKind: NomineeKind = "individual",
+  ) {
     const ids: string[] = [];
     for (const name of names) {
       dossierCount += 1;
-      const nominee = { kind: "individual", name, position: "Kế toán", organisationId: unitId } as const;
+      const nominee = {
+        kind: nomineeKind,
+        name,
+        ...(nomineeKind === "individual" && { position: "Kế toán" }),
+        organisationId: unitId,
+      };
       ids.push((await deps.saveAtDispatch({ id: anId("n", dossierCount), nominee, award })).id);
     }
     const kind = award === "COMMENDATION" ? "decision" : "proposal";
@@ -68,7 +78,7 @@ export async function createProvinceWorld() {
       enterAward(deps, ask("lan", `submission=${paperId}&line=${line}`, { unit: unitId }, fields));
     const form = parsePage(await request());
     const paper = { number: form.hidden("number"), date: form.hidden("date") };
-    return request({ name, award: granted!.award, ...paper, reason: "Gõ nhầm", ...changes });
+    return request({ name, award: granted!.award, ...paper, reason: "Gõ nhầm", whose: "own", ...changes });
   }
 
   async function sendCorrection(paperId: string, line: number, changes: Fields) {

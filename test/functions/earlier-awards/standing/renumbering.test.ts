@@ -219,7 +219,7 @@ describe("the lines without an award", () => {
   it("are granted under the corrected number", async () => {
     await recordAnswer();
     await world.correct(paperId, 0, { number: "641/QĐ-UBND" });
-    const fields = { name: "Lê Chín", award: "MERIT_PROVINCE", reason: "Ghi sót" };
+    const fields = { name: "Lê Chín", award: "MERIT_PROVINCE", reason: "Ghi sót", whose: "own" };
     const id = idOf(await enterAward(deps, ask("lan", `submission=${paperId}&line=2`, { unit: unitId }, fields)));
     await world.answer("lan", id, "send");
     await world.answer("desk", id, "confirm");

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { NameOwner } from "#schemas/nominations/former-name.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
-import { listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
+import { isMarkedByTypo, listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
 
 const unit = "HTX Nam Yang";
 
@@ -45,4 +45,17 @@ it("never links a team with its unit, or with a person", () => {
   ];
   const listNames = (name: string) => listAwardeeNames({ kind: "collective", name }, awards, [unit]);
   expect([listNames(unit), listNames("Tổ đóng gói")]).toEqual([[unit], ["Tổ đóng gói", "Tổ bao bì"]]);
+});
+
+const marked = (whose: NameOwner) => renamed("An", "Ba", whose, { namesake: "Thủ quỹ" });
+const unchanged = (namesake?: string) => renamed("Ba", "Ba", undefined, { namesake, formerNames: undefined });
+
+it.each<[string, PastAward, PastAward[], boolean]>([
+  ["drops the mark that a colleague's name caused", marked("another"), [unchanged()], true],
+  ["drops it from two awards with one typo", marked("another"), [marked("another")], true],
+  ["keeps the mark of her own name", marked("own"), [], false],
+  ["keeps a mark that the new name has elsewhere", marked("another"), [unchanged("Thủ quỹ")], false],
+  ["keeps two namesakes apart who were both corrected", marked("another"), [renamed("An", "Ba", "another")], false],
+])("%s", (_, past, others, isDropped) => {
+  expect(isMarkedByTypo(past, [past, ...others])).toBe(isDropped);
 });

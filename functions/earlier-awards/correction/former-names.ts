@@ -1,0 +1,86 @@
+import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import type { ListedFormerName } from "#functions/nominations/former-names/former-names.page.tsx";
+import { serveNameQuestion } from "#functions/nominations/former-names/serve-name-question.ts";
+import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { type Reply, seeOther } from "#functions/platform/reply.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import type { SignedInRequest } from "#functions/serving/page.ts";
+import { loadJudge } from "#functions/who-may-act/own-case.ts";
+import { listLineFormerNames } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { FormerName } from "#schemas/nominations/former-name.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { mayBeAnothersName, withAnswer } from "#schemas/rules/former-names.rules.ts";
+import { type EntryAction, listEntryActions } from "../earlier-award.rules.ts";
+import { loadEntry } from "../load-entries.ts";
+
+type NameDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "registry" | "submissions">;
+
+/** Whoever may withdraw a confirmed award may also say whose its former names are. */
+const mayAnswer = ({ state }: EarlierAward, actions: readonly EntryAction[]): boolean =>
+  state === "confirmed" && actions.includes("withdraw");
+
+/** Loads the names that a corrected line has had, for a viewer with these `actions`. */
+export async function loadFormerNames(
+  deps: Pick<Deps, "earlierAwards" | "registry">,
+  entry: EarlierAward,
+  actions: readonly EntryAction[],
+): Promise<ListedFormerName[]> {
+  const { id, corrects, organisationId, nominee: presentName, nomineeKind: kind } = entry;
+  if (!corrects) return [];
+  const [entries, { names }] = await Promise.all([
+    deps.earlierAwards.listByOrganisation(organisationId),
+    loadUnitAwards(deps, entry),
+  ]);
+
+  return listLineFormerNames(entry, entries)
+    .filter(({ name }) => mayBeAnothersName({ kind, name: presentName }, name, names))
+    .map((former) => {
+      const query = new URLSearchParams({ entry: id, former: former.name }).toString();
+      const href = mayAnswer(entry, actions) ? `${routes.unitEarlierAwards(organisationId)}?${query}` : undefined;
+      return { ...former, presentName, href };
+    });
+}
+
+/** Lets the office say whose one former name of a corrected line is. */
+export function answerFormerName(deps: NameDeps, request: SignedInRequest<{ unit: string }>): Promise<Reply> {
+  const { query, method } = request;
+  return retryOnConflict(async () => {
+    const viewer = await loadJudge(deps, request.viewer);
+    const { entry, ...scope } = await loadEntry(deps, viewer, query.get("entry") ?? undefined);
+    const { id, nomineeKind: kind, namesake, organisationId, state } = entry;
+    const backPath = routes.earlierAward(id);
+    if (state !== "confirmed" && method === "GET") return seeOther(backPath);
+
+    const actions = listEntryActions(viewer, scope, entry);
+    if (state === "confirmed" && !mayAnswer(entry, actions))
+      throw new Forbidden(`The viewer may not answer about the names of entry ${id}`);
+    const former = (await loadFormerNames(deps, entry, actions)).find(({ name }) => name === query.get("former"));
+    if (!former) throw new NotFound(`The URL names no former name of entry ${id}`);
+
+    const save = state === "confirmed" ? (answer: FormerName) => saveAnswer(deps, entry, answer) : undefined;
+    return serveNameQuestion(deps, request, {
+      id,
+      nominee: { kind, namesake, organisationId },
+      former,
+      backPath,
+      save,
+    });
+  });
+}
+
+async function saveAnswer(deps: NameDeps, before: EarlierAward, answer: FormerName): Promise<void> {
+  const entries = await deps.earlierAwards.listByOrganisation(before.organisationId);
+  const formerNames = withAnswer(listLineFormerNames(before, entries), answer);
+  const nomination = await findListedDossier(deps, before);
+  const dossier = nomination && { before: nomination, after: { ...nomination, formerNames }, events: [] };
+  await deps.earlierAwards.saveWithDossier({ ...before, formerNames }, dossier);
+}
+
+async function findListedDossier({ nominations, submissions }: NameDeps, { corrects }: EarlierAward) {
+  if (!corrects) return undefined;
+  const id = (await submissions.find(corrects.submissionId))?.entries[corrects.line]?.nominationId;
+  const nomination = id === undefined ? undefined : await nominations.find(id);
+  return nomination?.provinceSubmission?.id === corrects.submissionId ? nomination : undefined;
+}
