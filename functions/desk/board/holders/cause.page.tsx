@@ -101,7 +101,9 @@ function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);
   // A plain reminder would go to an address that has just failed.
   const links = actions.filter(({ name, href, isPlain }) => href !== undefined && !(name === "remind" && isPlain));
-  const calls = people.flatMap(({ phone }): HelpAction[] => (phone ? [{ name: "call", href: phoneHref(phone) }] : []));
+  const calls = people
+    .flatMap(({ phone = "" }) => phoneHref(phone) ?? [])
+    .map((href): HelpAction => ({ name: "call", href }));
   const buttons = links.filter(({ isPlain }) => !isPlain);
   const afterCall = listActionsAfterCall(has);
   const first = buttons.filter(({ name }) => !afterCall?.includes(name));
