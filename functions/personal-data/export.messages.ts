@@ -21,6 +21,7 @@ export const exportMessages = defineMessages({
       representative: "Người đại diện của đơn vị",
       head: "Người đứng đầu ghi trong hồ sơ",
     },
+    termWithoutDay: "Kết thúc ngay trong ngày đầu, hoặc trước khi bắt đầu",
     fields: {
       name: "Họ tên",
       email: "Địa chỉ thư",
@@ -75,6 +76,7 @@ export const exportMessages = defineMessages({
       representative: "Representative of a unit",
       head: "Named in a dossier as the unit’s head",
     },
+    termWithoutDay: "Ended on its first day, or before it began",
     fields: {
       name: "Name",
       email: "Email address",

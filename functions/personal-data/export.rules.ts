@@ -45,7 +45,8 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       role: registryMessages[language].roleNames[role],
       unit: nameOf(organisationId),
       from,
-      until,
+      // A hand-over ends a term on the day before, even if that day was its first.
+      ...(until !== undefined && until < from ? { state: exportMessages[language].termWithoutDay } : { until }),
     })),
     passkeys: passkeys.map((passkey) => ({ device: passkey.name, at: passkey.addedAt })),
     apiKeys: subject.apiKeys.map((key) => ({ program: key.name, at: key.createdAt, until: key.expires })),

@@ -75,6 +75,19 @@ describe("export", () => {
     expect(json.match(/[\w.]+@[\w.]+/gu)).toEqual(["hoa@poko.example"]);
   });
 
+  it("gives no last day before the first to a role that was handed over on its first day", async () => {
+    const roles = signedInAs("hoa").seats.map((seat) => ({ ...seat, until: "2019-12-31" }));
+    await deps.registry.saveEdit(
+      { roles },
+      { kind: "corrected", actor: { kind: "system" }, facts: { name: "Hoa", organisation: "htx-po-ko", reason: "" } },
+    );
+
+    const text = await download({ person: "hoa" }, "text");
+
+    expect(text).toContain("Kết thúc ngay trong ngày đầu");
+    expect(text).not.toContain("2019");
+  });
+
   it("finds a representative, a head and an unconfirmed awardee, each with only their own data", async () => {
     const unit = {
       ...(await deps.registry.findOrganisation("htx-po-ko"))!,
