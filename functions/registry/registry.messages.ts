@@ -236,7 +236,7 @@ export const registryMessages = defineMessages<RegistryMessages>({
       },
       seasonRemoved: {
         title: "Đã xóa đợt xét",
-        next: "Hồ sơ đang soạn, nếu có, đã được rút và đơn vị được báo qua thư.",
+        next: "Hồ sơ đang soạn, nếu có, vẫn được lưu nhưng không nộp được nữa. Đơn vị thấy điều đó khi mở hồ sơ, và không nhận thư báo.",
       },
       withdrawn: {
         title: "Đã rút quy định",
@@ -418,7 +418,10 @@ export const registryMessages = defineMessages<RegistryMessages>({
         title: "The season was opened",
         next: "From its first day, everyone who nominates sees it on their own page.",
       },
-      seasonRemoved: { title: "The season was removed", next: "Any drafts were withdrawn, and their units are told." },
+      seasonRemoved: {
+        title: "The season was removed",
+        next: "Any drafts are kept, but can no longer be submitted. Their units see that on the draft’s page, and get no email.",
+      },
       withdrawn: {
         title: "The regulation was withdrawn",
         next: "Sessions continue under the current rule. The proposer and the approver are notified by email.",

@@ -1,3 +1,4 @@
+import type { Child } from "hono/jsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { LinkList } from "#functions/platform/components/link-list.tsx";
@@ -12,6 +13,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { isVotingRole } from "#schemas/rules/votes/voting-seats.rules.ts";
 import { appointPath } from "#schemas/work/obligation.ts";
 import { registryMessages } from "../../registry.messages.ts";
+import { noApproverMessages } from "../../second-approval/no-approver.messages.ts";
 import { describeTermLimit } from "../term.messages.ts";
 import { listOutgoingHolders } from "./hand-over.rules.ts";
 
@@ -84,16 +86,26 @@ function FormOrObstacle(props: Props) {
       </p>
     );
   if (props.approvers?.length === 0)
-    return <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back} />;
+    return (
+      <BlockedNotice title={messages.alone} next={messages.aloneNext} back={messages.back}>
+        {isVotingRole(props.seat.role) && <p>{noApproverMessages[language].nameDeputy}</p>}
+      </BlockedNotice>
+    );
   return <HandOverForm {...props} />;
 }
 
-type BlockedNoticeProps = { readonly title: string; readonly next: string; readonly back: string };
+type BlockedNoticeProps = {
+  readonly title: string;
+  readonly next: string;
+  readonly back: string;
+  readonly children?: Child;
+};
 
 /** Explains why the form is unavailable and what to do instead. */
-const BlockedNotice = ({ title, next, back }: BlockedNoticeProps) => (
+const BlockedNotice = ({ title, next, back, children }: BlockedNoticeProps) => (
   <Notice kind="info" title={title}>
     <p>{next}</p>
+    {children}
     <p class="action">
       <a href={routes.registry()}>{back}</a>
     </p>
