@@ -7,6 +7,7 @@ import { hasCouncilVote } from "#functions/nominations/stages/routes.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { step } from "#functions/serving/step.ts";
+import { findPlacesLeft } from "#functions/votes/session/open/places-left.ts";
 import { loadRecusedHolders } from "#functions/who-may-act/recusals.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { stallDependencies, recordStallOfStage } from "#functions/work/stalls/record-stalls.ts";
@@ -16,8 +17,10 @@ import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { planCouncilWait } from "#schemas/rules/council-day.rules.ts";
 import { findPause } from "#schemas/rules/pauses.rules.ts";
+import { isProvincial } from "#schemas/rules/provincial.rules.ts";
+import { overseerSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { OpenStageInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
-import { dueAfterWorkingDays, extendedDueDate } from "#schemas/values/working-days.ts";
+import { dueAfterWorkingDays, dueOfWait, extendedDueDate } from "#schemas/values/working-days.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { sendLostNotice } from "./send-lost-notice.ts";
 import { isEarlyTimeout } from "./timeout.rules.ts";
@@ -73,14 +76,24 @@ function findSeatToNotify({ route }: Nomination, { kind, holder }: StageRecord):
 async function planStage(deps: StepDeps, nomination: Nomination, stage: StageName) {
   const { kind } = getStageRule(stage);
   const assignment = await determineNextHolder(deps, nomination, stage);
-  const [recused, publication, councilWait, [withNotes]] = await Promise.all([
+  const [recused, publication, councilWait, withoutPlace, [withNotes]] = await Promise.all([
     kind === "review" ? loadRecusedHolders(deps, nomination, stage, assignment.holder) : [],
     planPublication(deps, nomination, stage),
     stage === "council-vote" ? planCouncilVote(deps, nomination, assignment.due) : undefined,
+    stage === "cluster-vote" ? planWithoutPlace(deps, nomination) : undefined,
     withCurrentNotes(deps, [nomination]),
   ]);
 
-  return { kind, ...assignment, ...councilWait, recused, noted: withNotes?.noted, ...publication };
+  return { kind, ...assignment, ...councilWait, ...withoutPlace, recused, noted: withNotes?.noted, ...publication };
+}
+
+/** Nobody is asked to open a vote that could give nothing. In a province, the reviewer then holds the dossier. */
+async function planWithoutPlace(deps: StepDeps, nomination: Nomination) {
+  if (!(await findPlacesLeft(deps, nomination))?.isFull) return undefined;
+
+  const wait = { voteObstacle: "places" } as const;
+  if (!isProvincial(nomination)) return { wait };
+  return { wait, holder: overseerSeat(nomination), due: dueOfWait("cluster-vote", deps.clock.now()) };
 }
 
 /** The council cannot vote before the objection period is over, and need not before its day. */

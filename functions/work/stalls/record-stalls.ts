@@ -72,6 +72,7 @@ export async function recordStallOfStage(
     due < now ||
     recused !== undefined ||
     lacksCluster(nomination) ||
+    nomination.wait?.voteObstacle !== undefined ||
     (await listHolderIds(deps.registry, holder, toLocalDate(now))).length === 0;
   if (mayBeStalled) await recordNewStalls(deps, [nomination]);
 }

@@ -6,6 +6,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { resolveSessionRules } from "../applicable-rule.rules.ts";
 import type { PlaceHolders } from "../places.rules.ts";
 import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
+import type { SessionFormError } from "./session-form.rules.ts";
 
 type PlaceDeps = Pick<Deps, "clock" | "registry" | "sessions">;
 
@@ -18,27 +19,31 @@ export async function findPlacesLeft(
   if (!competition) return undefined;
 
   const { season, group } = competition;
-  return { group, isFull: await isFullFor(deps, nomination, season, group) };
+  return { group, isFull: (await findLackOfPlaces(deps, [nomination], season, group)) !== undefined };
 }
 
 /** Asks the rule of the form that opens a vote, which also knows the places of each kind of nominee. */
-async function isFullFor(
+export async function findLackOfPlaces(
   deps: PlaceDeps,
-  { award, nominee }: Nomination,
+  nominations: readonly Pick<Nomination, "award" | "nominee">[],
   season: Season,
   cluster: Cluster,
-): Promise<boolean> {
+): Promise<SessionFormError | undefined> {
   const { allianceId } = season;
   const ofYear = await loadFinishedVotes(deps, cluster.id, season);
-  if (ofYear.earlier.length + ofYear.meetings.length === 0) return false;
+  if (ofYear.earlier.length + ofYear.meetings.length === 0) return undefined;
 
   const regulations = allianceId === undefined ? await deps.registry.listRegulations() : [];
-  const candidates = [{ award, name: nominee.name, organisationId: nominee.organisationId }];
+  const candidates = nominations.map(({ award, nominee: { name, organisationId } }) => ({
+    award,
+    name,
+    organisationId,
+  }));
   const votingBody = { allianceId, body: "cluster", clusterId: cluster.id } as const;
   const rules = resolveSessionRules(votingBody, candidates, toLocalDate(deps.clock.now()), regulations);
 
   const list = withFlagPlaces({ season, body: { kind: "cluster", cluster }, waiting: { ofYear } }, candidates, rules);
-  return validatePlaces(list, season) !== undefined;
+  return validatePlaces(list, season);
 }
 
 /** An unfinished vote, or a meeting that is sent back, may yet leave its places free. */

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
+import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { isRefusable } from "#functions/nominations/stages/desk-actions.rules.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
@@ -208,6 +209,18 @@ it("a nomination that comes after the cluster's last flag stalls until there is 
   expect((await deps.nominations.find(anId("n", 2)))?.holder?.role).toBe("cluster-voter");
   await setFlags(2);
   expect(await sweepAndRead()).toEqual(waiting);
+});
+
+it("a nomination that arrives after the last flag is the desk's task at once, and not the leader's", async () => {
+  await setFlags(1);
+  await awardFirstFlag();
+  const { id } = await deps.nominate(2, "gia-lai", inCluster);
+
+  await openStage(deps, { nominationId: id, current: 0, visit: 2, taskToken: "vote" });
+
+  const listKinds = async (who: string) => (await loadTasks(deps, signedInAs(who))).rows.map(({ kind }) => kind);
+  expect(await listKinds("an-lam-dong")).not.toContain("clusterSession");
+  expect(await listKinds("desk")).toContain("stalled");
 });
 
 it("the board leads to the form that ends a nomination, also if several lack a flag", async () => {
