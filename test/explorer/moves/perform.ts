@@ -95,7 +95,7 @@ async function doTask(play: Play, { who, kind, title: wanted, ...intent }: MoveO
   const isOwnDossier = ["draft", "revision", "revisionWithoutPlace"].includes(kind) && id !== undefined;
   if (isOwnDossier && (intent.isDutiful === true || chooser.chance("complete", 0.4)))
     await completeDossier(play, id, true);
-  else await walk(play, browser, page, intent);
+  else await walk(play, browser, page, { ...intent, taskPage: page });
 }
 
 async function visit(play: Play, { who, path, ...intent }: MoveOf<"visit">) {

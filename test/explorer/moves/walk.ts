@@ -2,6 +2,7 @@ import { subChooser } from "../chooser.ts";
 import { type Fields, fillForm, isRefused } from "../forms/fill.ts";
 import { type Form, type Link, listWrongFields, type Page, readForms, readLinks, summarise } from "../forms/page.ts";
 import { checkOfferedForm, checkOfferedLinks, checkRepeat } from "../invariants/offers.ts";
+import { checkTaskForm } from "../invariants/task-forms.ts";
 import { noteLateUploads } from "../invariants/uploads.ts";
 import { pressAndCutOff } from "../invariants/whole-acts.ts";
 import { listWaiting } from "../plan/waiting.ts";
@@ -11,6 +12,9 @@ import { cutUpload } from "./cut-uploads.ts";
 import type { Play } from "./play.ts";
 import type { Intent } from "./step.ts";
 import { noteUpload, uploadInHaste } from "./uploads.ts";
+
+/** `taskPage` is where a home page's task has just led. */
+type WalkIntent = Intent & { readonly taskPage?: Page | undefined };
 
 const maxPages = 12;
 const maxAttempts = 5;
@@ -40,7 +44,7 @@ const takesUrl = ({ controls }: Form) =>
   controls.some(({ name, type }) => type === "url" || (type !== "hidden" && /url$/i.test(name)));
 
 /** Works from a page as a person would: follows its buttons, fills in forms and corrects them. */
-export async function walk(play: Play, browser: Browser, start: Page, intent: Intent) {
+export async function walk(play: Play, browser: Browser, start: Page, intent: WalkIntent) {
   const { world, chooser } = play;
   const used = new Set([withoutTokens(start.path)]);
   let page = start;
@@ -81,7 +85,8 @@ export async function walk(play: Play, browser: Browser, start: Page, intent: In
     const sending = { ...play, chooser: subChooser(chooser, count) };
     const { unfitId } = world.setbacks;
     const isUnfit = option.route === "/sign/{link}" && unfitId !== undefined && page.main.innerHTML.includes(unfitId);
-    const next = await sendBesideUpload(sending, browser, page, option, isUnfit ? sendingBack : intent);
+    const onPage = page === intent.taskPage ? intent : { ...intent, taskPage: undefined };
+    const next = await sendBesideUpload(sending, browser, page, option, isUnfit ? sendingBack : onPage);
     if (!next || (option.route === goal && intent.sending === "once")) return;
     if (option.route === goal) goal = undefined;
     // The answer to a signed paper comes another day.
@@ -161,7 +166,7 @@ const reopen = async (browser: Browser, { path }: Page): Promise<Page> => ({
 });
 
 /** A form that is refused while a file is being checked is sent again afterwards. */
-async function sendBesideUpload(play: Play, browser: Browser, page: Page, form: Form, intent: Intent) {
+async function sendBesideUpload(play: Play, browser: Browser, page: Page, form: Form, intent: WalkIntent) {
   if (form.isUpload && (await cutUpload(play, browser, page))) return reopen(browser, page);
   const isHasty = !form.isUpload && (await uploadInHaste(play, browser, page));
   const next = await send(play, browser, form, intent);
@@ -174,7 +179,7 @@ async function sendBesideUpload(play: Play, browser: Browser, page: Page, form: 
 }
 
 /** Sends a form until it is accepted. Returns undefined if it is refused for good, or left in a tab. */
-async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
+async function send(play: Play, browser: Browser, first: Form, intent: WalkIntent) {
   const { world, chooser } = play;
   const { fields = {}, isDutiful = false, sending } = intent;
   let form: Form | undefined = first;
@@ -214,6 +219,7 @@ async function send(play: Play, browser: Browser, first: Form, intent: Intent) {
     }
     // The act is done, so its second press may rightly be refused.
     if (pressed.wasCut) return undefined;
+    if (number === 0 && intent.taskPage) checkTaskForm(world, { page: intent.taskPage, form, body }, page);
     if (wrong.length === 0) checkOfferedForm(world, browser, form, page);
     const names: string[] = form.controls.map(({ name }) => name);
     const overlap = ({ controls }: Form) => controls.filter(({ name }) => names.includes(name)).length;
