@@ -7,11 +7,13 @@ import { NameFolds } from "#functions/platform/components/folded-list.tsx";
 import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { finalResults } from "#functions/votes/results/results.rules.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Amendment, Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { getGravity, selectMarked } from "#schemas/rules/concerns.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
+import { amendMessages } from "../amend/amend.messages.ts";
+import { describeLineChange } from "../amend/amended-line.messages.ts";
 import { awardeeMessages } from "../awardees/awardees.messages.ts";
 import { describePrizeTotal, statesPrize } from "../awardees/awardees.rules.ts";
 import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
@@ -94,10 +96,33 @@ export function EvidenceCards({ decision, subject, salary, deductions, session, 
         <PrizeTotal decision={decision} deductions={deductions} />
         <BaseSalaryNote salary={salary} />
         <AwardeeVotes decision={decision} session={vote} notes={areNotesOnRows ? withOwnConcerns : []} />
+        {decision.amends && <AmendmentFacts amends={decision.amends} awardees={decision.awardees} />}
         {!decision.amends && <ChecksFold nominees={listed} />}
         <AbsentNominees absent={absent} />
       </div>
     </div>
+  );
+}
+
+/** The rows above show each line as it stands, so this says what the signature would change, and why. */
+function AmendmentFacts({ amends, awardees }: Pick<Decision, "awardees"> & { readonly amends: Amendment }) {
+  const { language } = usePageContext();
+  const changes = amends.changes.map((change) => {
+    const nominee = awardees.find(({ nominationId }) => nominationId === change.nominationId)?.nominee;
+    const whose = nominee && awardees.length > 1 ? `${labelNominee(nominee)}. ` : "";
+    return whose + describeLineChange(change, language);
+  });
+  return (
+    <>
+      {changes.map((change) => (
+        <p>
+          <strong>{change}</strong>
+        </p>
+      ))}
+      <p class="as-typed">
+        {amendMessages[language].reason}: <span lang="vi">{amends.reason}</span>
+      </p>
+    </>
   );
 }
 

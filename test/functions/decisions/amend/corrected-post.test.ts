@@ -1,10 +1,13 @@
 // @module-tag premerge
 
+import { parse } from "node-html-parser";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import { loadCurrentList } from "#functions/decisions/sign/approve-decision.ts";
+import { EvidenceCards } from "#functions/decisions/sign/evidence.page.tsx";
 import type { Awardee, Decision } from "#schemas/decision.ts";
+import { renderPage } from "#test/support/render-component.tsx";
 import { decisionPageFixture } from "../page-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof decisionPageFixture>>;
@@ -62,4 +65,14 @@ it("keeps the typed name if it was drafted under data format 17, because its app
   const { amends, ...draft } = await draftCorrection();
   const older = { ...draft, amends: { ...amends!, quotesPrintedName: undefined, rows: undefined } };
   expect(await readChange(older)).toBe(changeOf("trần thị mận", ""));
+});
+
+it("shows the signer the change and its reason beside the old line", async () => {
+  const decision = await draftCorrection();
+  const props = { decision, subject: "Đính chính", salary: undefined, session: undefined, listed: [], absent: [] };
+
+  const card = parse(renderPage(EvidenceCards, { ...props, deductions: new Map() })).textContent;
+
+  expect(card).toContain("sửa “Kế toán” thành “Kế toán trưởng”");
+  expect(card).toContain("Lý do: Ghi sai chức vụ.");
 });
