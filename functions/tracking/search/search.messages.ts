@@ -24,6 +24,7 @@ export const searchMessages = defineMessages({
     firstAwardees: (shown: number, total: number) =>
       `Đây là ${shown} trong ${total} hồ sơ. Xin mở quyết định để xem đủ danh sách.`,
     formerly: (names: string) => `Tên cũ: ${names}`,
+    unitEnded: (day: string) => `Đơn vị đã ngừng hoạt động sau ngày ${day}, nên không còn ai lập hồ sơ cho đơn vị.`,
     mergedInto: (name: string) => `Đơn vị nhận sáp nhập: ${name}.`,
     noOfficer: "Đơn vị chưa có cán bộ lập hồ sơ.",
     dossiers: "Xem hồ sơ của đơn vị",
@@ -51,6 +52,7 @@ export const searchMessages = defineMessages({
     firstAwardees: (shown, total) =>
       `These are ${shown} of ${withCount(total, "dossier")}. Open the decision for the whole list.`,
     formerly: (names) => `Formerly: ${names}`,
+    unitEnded: (day) => `The unit ended after ${day}, so nobody nominates for it any more.`,
     mergedInto: (name) => `Its successor is ${name}.`,
     noOfficer: "The unit has no officer.",
     dossiers: "See the unit’s dossiers",

@@ -12,6 +12,8 @@ import type { Organisation, RoleName } from "#schemas/registry/registry.ts";
 import { awardsPath } from "#schemas/routes/awards-path.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
+import { hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
+import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { registerMessages } from "../award-register/register.messages.ts";
 import { RegisterTable } from "../award-register/register.page.tsx";
 import type { RegisterLine } from "../award-register/register.rules.ts";
@@ -107,6 +109,7 @@ function Results(props: SearchResults & Pick<Props, "now">) {
           <h2>
             {contact.name}, {organisation.name}
           </h2>
+          <EndedUnitNote unit={organisation} now={now} />
           <ContactLine {...contact} role={role} />
           {dossiers.length > 0 && <LocatedTable caption={messages.holds(contact.name)} dossiers={dossiers} now={now} />}
         </section>
@@ -181,6 +184,7 @@ function UnitSection({
         <a class="action" href={href}>{`${unit.name}, ${unit.province}`}</a>
       </h2>
       {unit.calledBefore?.[0] && <p class="muted">{messages.formerly(unit.calledBefore.join("; "))}</p>}
+      <EndedUnitNote unit={unit} now={now} />
       {successor && <p>{messages.mergedInto(successor.name)}</p>}
       {officers.length === 0 && !successor && !isAlliance && <p class="muted">{messages.noOfficer}</p>}
       {officers.map((officer) => (
@@ -204,6 +208,13 @@ function UnitSection({
       </p>
     </section>
   );
+}
+
+/** An officer keeps her role when her unit ends, so the role alone would pass her off as current. */
+function EndedUnitNote({ unit, now }: Pick<Props, "now"> & { readonly unit: Organisation }) {
+  const { language } = usePageContext();
+  if (unit.until === undefined || !hasUnitEnded(unit, toLocalDate(now))) return null;
+  return <p>{searchMessages[language].unitEnded(formatShortDate(unit.until))}</p>;
 }
 
 const ContactLine = ({ name, phone, role }: Contact & { readonly role: RoleName }) => (

@@ -36,6 +36,13 @@ it.each(["0905123456", "0905.123.456", "+84 905 123 456", "905123456", "HOA@poko
   },
 );
 
+it("says that an officer's unit has ended", async () => {
+  const unit = { ...(await deps.registry.findOrganisation("htx-po-ko"))!, until: "2022-10-07" };
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
+
+  expect(await search("lan", "0905123456")).toContain("Đơn vị đã ngừng hoạt động sau ngày 07/10/2022");
+});
+
 it("finds a reviewer by her number only for those who may see it", async () => {
   expect(await search("desk", "0905654321")).toContain(signedInAs("lan").person.name);
   expect(await search("lan", "0905654321")).toContain(nobody);
