@@ -30,6 +30,7 @@ import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
+import { findProvinceSilence } from "#functions/work/stalls/silent-province.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
@@ -554,7 +555,7 @@ describe.each(
     const holder = nomination.state === "returned" ? returnedHolder : seatKey(nomination.holder!);
     const result = await remindOfOverdue(deps, { holder, scope: "all" }, signedInAs("desk").seats[0]!);
     expect(result).toMatchObject({ count: 0, hasReachedLimit: false });
-    expect(await findTask(administrator, "silentReviewer")).toBeUndefined();
+    expect(findProvinceSilence(nomination, deps.clock.now())).toBeUndefined();
   });
 
   it("on its season's page", async () => {
