@@ -28,7 +28,7 @@ export const silenceMessages = defineMessages({
     },
     organisers: { council: "Ban Tổ chức cán bộ", cluster: "người tổ chức phiên" },
     openSession: "Mở trang phiên",
-    members: (count: number) => `${count} thành viên, gồm cả người đã bỏ phiếu`,
+    members: (count: number) => `Cả ${count} thành viên, dù đã bỏ phiếu hay chưa`,
     deputy: (name: string) => `Ủy quyền cho ${name}`,
     list: {
       title: (count: number) => `${count} phiên chưa đủ phiếu`,
@@ -38,7 +38,7 @@ export const silenceMessages = defineMessages({
         closed: "đã đóng mà không có phiếu nào",
       },
       closes: (at: string) => `đóng ${at}`,
-      next: "Xin mở phiên để xem cần gọi điện cho ai.",
+      next: "Trang của phiên ghi những người cần gọi điện.",
     },
   },
   en: {
@@ -66,13 +66,13 @@ export const silenceMessages = defineMessages({
     },
     organisers: { council: "the appraisal desk", cluster: "the session’s organiser" },
     openSession: "Open the session",
-    members: (count) => `${withCount(count, "member")}, including those who have voted`,
+    members: (count) => `${withCount(count, "member")}, whether or not they have voted`,
     deputy: (name) => `Deputy: ${name}`,
     list: {
       title: (count) => `${withCount(count, "vote")} with too few ballots`,
       states: { open: "almost nobody has voted", "at-risk": "too few have voted", closed: "closed without a ballot" },
       closes: (at) => `closes ${at}`,
-      next: "Open a vote to see whom to phone.",
+      next: "A vote’s page says whom to phone.",
     },
   },
 });

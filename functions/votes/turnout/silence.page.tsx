@@ -87,10 +87,11 @@ export function SilentVotesNotice({ votes }: { readonly votes: readonly SilentVo
 function VoteLine({ vote }: { readonly vote: SilentVote }) {
   const { language } = usePageContext();
   const messages = silenceMessages[language].list;
-  const { sessionId, title, closed, closesAt } = vote;
+  const { sessionId, title, bodyName, closed, closesAt } = vote;
   return (
     <>
-      <a href={routes.session(sessionId)}>{title}</a>: {messages.states[silenceOf(vote)]}
+      <a href={routes.session(sessionId)}>{title}</a>
+      {bodyName !== undefined && ` (${bodyName})`}: {messages.states[silenceOf(vote)]}
       {!closed && closesAt !== undefined && `, ${messages.closes(formatDateTime(closesAt, language))}`}
     </>
   );
