@@ -2,8 +2,8 @@ import { hasUnsentMail } from "#functions/platform/mails/unreached.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
-import type { Holder } from "../../board/holders/causes.rules.ts";
 import { planLateReminders } from "../../board/holders/holder-reminder.rules.ts";
+import type { Holder } from "../../board/holders/holder.rules.ts";
 
 /** In the order in which the page lists them. `apart` is the desk or the chairman. */
 const lateStates = ["vacant", "unreached", "enough", "separate", "due", "queued", "reached"] as const;

@@ -1,34 +1,15 @@
 import { decisionCaption } from "#functions/decisions/document/decision-names.rules.ts";
-import { chooseUnreached, hasExpiredMail, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
-import {
-  type HeldCount,
-  isHolderLate,
-  isObstructed,
-  isUndecided,
-  selectOverdueToRemind,
-} from "#functions/work/stalls/held-counts.rules.ts";
-import {
-  correctMisleadingSteps,
-  type HelpFacts,
-  listHelpActions,
-  offerReminder,
-} from "#functions/work/stalls/help.rules.ts";
-import {
-  type HelpAction,
-  listRemedies,
-  offerRemedies,
-  offerSecondReviewer,
-  offerStandIn,
-} from "#functions/work/stalls/remedies.rules.ts";
+import { chooseUnreached, type UnreachedRecipient } from "#functions/platform/mails/unreached.rules.ts";
+import { type HeldCount, isHolderLate, isObstructed, isUndecided } from "#functions/work/stalls/held-counts.rules.ts";
+import { listHelpActions } from "#functions/work/stalls/help.rules.ts";
+import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
 import type { StallCause } from "#functions/work/stalls/stall-cause.rules.ts";
 import { findDelay, formatStallReason, stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { rankStall } from "#schemas/nominations/stage.ts";
-import type { Language, LocalDate } from "#schemas/primitives.ts";
-import type { Person, Seat } from "#schemas/registry/registry.ts";
+import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import {
-  awaitsReview,
   isCountBlocked,
   isCountStopped,
   isDecisionBlocked,
@@ -43,24 +24,8 @@ import { bulkUrl, parseBulkAction } from "../../actions/bulk-action.rules.ts";
 import { operationMessages } from "../alerts/operation.messages.ts";
 import { deskMessages } from "../desk.messages.ts";
 import type { StalledRow } from "../desk.rules.ts";
-import { planHolderReminder } from "./holder-reminder.rules.ts";
-
-/** A seat, a vote in progress, or all units with a returned dossier. */
-export type Holder = {
-  readonly key: string;
-  readonly name: string;
-  readonly seat: Seat | undefined;
-  readonly people: readonly Person[];
-  readonly unreached: readonly UnreachedRecipient[];
-  /** For a vote in progress: the seats that answer for its nominations, by key. */
-  readonly organisers?: ReadonlyMap<string, { readonly name: string; readonly people: readonly Person[] }>;
-  /** The first day of each of their terms. */
-  readonly appointedOn?: readonly LocalDate[];
-  readonly isRemindedToday: boolean;
-  readonly isReminderQueued?: boolean;
-  /** All that it holds, whatever the board's filter. */
-  readonly counts: readonly HeldCount[];
-};
+import { listOverdueActions, listSeatActions } from "./holder-remedies.rules.ts";
+import { type CauseContext, hasVacantSeat, type Holder } from "./holder.rules.ts";
 
 /** One reason why a holder's nominations do not move, and what helps. */
 export type Cause = {
@@ -75,8 +40,6 @@ export type Cause = {
   readonly examples: readonly StalledRow[];
   readonly actions: readonly HelpAction[];
 };
-
-export type CauseContext = Omit<HelpFacts, "queueHead" | "stall" | "wait"> & { readonly language: Language };
 
 function rankCause({ kind }: Pick<Cause, "kind">): number {
   if (kind === "no-bloc") return rankStall("no-cluster");
@@ -164,31 +127,23 @@ function listDelays(
 }
 
 function listSeatCauses(holder: Holder, context: CauseContext): Cause[] {
-  const { language, now } = context;
-  const { seat, unreached } = holder;
+  const { language } = context;
+  const { unreached } = holder;
   const chosen = chooseUnreached(unreached);
   const isVacant = hasVacantSeat(holder);
   if (!isVacant && !chosen) return [];
 
   const kind = isVacant ? "vacant" : "unreached";
-  const handOvers = offerReassignment(holder.key, selectReassignable(holder.counts, context), false);
-  const isOwnSeat = holder.people.some(({ id }) => id === context.judge.person.id);
-  const steps = chosen?.mail === "expired" && !isOwnSeat ? offerHolderReminder(holder, context) : [];
   return [
     {
       kind,
       text: stallMessages[language].kinds[kind](unreached.map(({ name }) => name).join(", ")),
       notes: explainUnreached(unreached, language),
       examples: [],
-      actions: offerRemedies(
-        listRemedies({ stall: { kind, personId: chosen?.personId, mail: chosen?.mail }, seat, steps, handOvers, now }),
-        context,
-      ),
+      actions: listSeatActions(holder, { kind, personId: chosen?.personId, mail: chosen?.mail }, context),
     },
   ];
 }
-
-const hasVacantSeat = ({ seat, people }: Holder): boolean => seat !== undefined && people.length === 0;
 
 /** Adds what the cause's text and its remedy lack: why a mailbox refused, and whose email never left beside a bounce. */
 function explainUnreached(unreached: readonly UnreachedRecipient[], language: Language): string[] {
@@ -267,41 +222,4 @@ function describeDelays(late: readonly HeldCount[], language: Language): string 
   return groups
     .map(([delay, counts]) => delays[delay] + (groups.length > 1 ? ` (${sumCounts(counts)})` : ""))
     .join("; ");
-}
-
-function listOverdueActions(holder: Holder, context: CauseContext): HelpAction[] {
-  const { judge, now } = context;
-  const { key, seat, people, counts } = holder;
-  if (people.some(({ id }) => id === judge.person.id)) return [{ name: "own", href: routes.home() }];
-  const overdue = selectOverdueToRemind(counts);
-  const steps = offerHolderReminder(holder, context);
-  const missedInProvince = overdue.filter(isProvincial).flatMap(({ due }) => due ?? []);
-  const handOvers = [
-    ...offerReassignment(key, selectReassignable(overdue, context), true),
-    ...offerSecondReviewer(holder, missedInProvince),
-    ...offerStandIn(seat),
-  ];
-  return offerRemedies(listRemedies({ stall: { kind: "overdue" }, seat, steps, handOvers, now }), context);
-}
-
-function offerHolderReminder(holder: Holder, { returnTo, now }: CauseContext): HelpAction[] {
-  const { key, seat, unreached, counts } = holder;
-  const overdue = selectOverdueToRemind(counts);
-  if (overdue.length === 0) return [];
-
-  const { count, refusal } = planHolderReminder(overdue, holder, now);
-  // The units share a row, and its reminder leaves out those who have had their last.
-  const replacesExpired = refusal === "enough" && seat !== undefined && hasExpiredMail(unreached);
-  const fields = { act: "remind", holder: key, to: returnTo };
-  const reminder = offerReminder(replacesExpired ? undefined : refusal, routes.deskBulkAction(), fields);
-  return correctMisleadingSteps(reminder, holder).map((action) => ({ ...action, count }));
-}
-
-/** A province's own review can pass only to the desk. */
-const selectReassignable = (counts: readonly HeldCount[], { hasDesk }: CauseContext): HeldCount[] =>
-  counts.filter((count) => awaitsReview(count) && (hasDesk || !isProvincial(count) || count.role !== "reviewer"));
-
-function offerReassignment(holder: string, counts: readonly HeldCount[], isOverdueOnly: boolean): HelpAction[] {
-  const query = new URLSearchParams({ holder, ...(isOverdueOnly && { overdue: "yes" }) });
-  return counts.length > 0 ? [{ name: "reassign", href: `${routes.deskBulkAction()}?${query.toString()}` }] : [];
 }

@@ -4,7 +4,8 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import type { StalledRow } from "../desk.rules.ts";
-import { type Cause, type CauseContext, type Holder, isCountStalled, isObstacle, listCauses } from "./causes.rules.ts";
+import { type Cause, isCountStalled, isObstacle, listCauses } from "./causes.rules.ts";
+import type { CauseContext, Holder } from "./holder.rules.ts";
 
 /** A holder's row of the board. Its figures follow the board's filter. */
 export type HolderRow = Holder & {

@@ -23,9 +23,9 @@ import {
 } from "../desk-filter.rules.ts";
 import type { DeskRow, StalledRow } from "../desk.rules.ts";
 import { maxNamedDossiers, type NamedDossier, nameDossiers } from "../named/named-dossiers.rules.ts";
-import type { CauseContext, Holder } from "./causes.rules.ts";
 import { loadQueuePage } from "./holder-queue.ts";
 import { buildHolderRows, findHolderKey, type HolderRow } from "./holder-rows.rules.ts";
+import type { CauseContext, Holder } from "./holder.rules.ts";
 import { type BoardRecords, loadHolders, toUncountedHolder } from "./load-holders.ts";
 
 type BoardDeps = WaitDeps & Pick<Deps, "stalls" | "taskSources">;

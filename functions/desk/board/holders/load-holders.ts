@@ -13,7 +13,7 @@ import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { deskMessages } from "../desk.messages.ts";
 import type { StalledRow } from "../desk.rules.ts";
-import type { Holder } from "./causes.rules.ts";
+import type { Holder } from "./holder.rules.ts";
 import { loadUnitReminders } from "./unit-reminders.ts";
 
 export type BoardRecords = {

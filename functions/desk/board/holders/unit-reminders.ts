@@ -3,7 +3,7 @@ import { delayedAfterSeconds, findUnreachedRecipients } from "#functions/platfor
 import type { Deps } from "#functions/ports/deps.ts";
 import { manualReminderIds } from "#functions/work/digest/daily-digest.mails.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import type { Holder } from "./causes.rules.ts";
+import type { Holder } from "./holder.rules.ts";
 
 /**
  * Loads what became of today's reminders to the units with a returned dossier. No counter names a unit's people, so

@@ -29,8 +29,9 @@ import { isOwnDeskCase } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { formatStallSince } from "../desk-row.rules.ts";
-import type { Cause, CauseContext } from "../holders/causes.rules.ts";
+import type { Cause } from "../holders/causes.rules.ts";
 import type { HolderRow } from "../holders/holder-rows.rules.ts";
+import type { CauseContext } from "../holders/holder.rules.ts";
 
 /** A board of more nominations is shown by holder. */
 export const maxNamedDossiers = 25;
