@@ -122,7 +122,7 @@ function LeftOutRows({ rows }: { readonly rows: readonly LeftOutRow[] }) {
             row.year,
             row.number,
             row.date,
-            joinRemarks(row.remarks),
+            joinRemarks(row.remarks.filter(({ text }) => text !== row.number)),
           ]
             .filter(Boolean)
             .join(" · "),

@@ -60,7 +60,8 @@ export function readRegisterSheets(tables: readonly NamedTable[]): RegisterReadi
     ),
     ...registers.flatMap(({ label, reading }) => reading.notes.map((note) => placeNote(note, label))),
   ];
-  return { rows, notes };
+  // The other columns are read too, as remarks.
+  return { rows, notes: notes.filter(({ kind }) => kind !== "other-columns") };
 }
 
 /** Of sheets without any record, this one comes nearest to a register, so its refusal helps most. */
@@ -118,7 +119,7 @@ function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, rea
 }
 
 function createRemarkLister(table: NamedTable, spec: TableSpec<RegisterColumn>, records: readonly RegisterRow[]) {
-  const awards = records.filter(({ text }) => spec.columns.filter((column) => text(column) !== "").length > 1);
+  const awards = records.filter((row) => !mayBeHeading(row));
   const headerRows = findHeader(table, spec)?.rows ?? [];
   const headings = mapRowHeadings(table, headerRows, new Set(awards.map(({ number }) => number)));
   const verdictColumns = [...new Set(awards.flatMap(listFilledColumns))].filter(isVerdictColumn);
@@ -131,7 +132,7 @@ function createRemarkLister(table: NamedTable, spec: TableSpec<RegisterColumn>, 
     ];
     const remarks = [
       ...unusual.map((text) => ({ text, isHeading: false, isDoubtful: true })),
-      ...findStrayRemarks(spec.columns.map((column) => row.text(column))),
+      ...findStrayRemarks([row.serial, ...spec.columns.map((column) => row.text(column))]),
       ...readRemarkCells(row.listUnread()),
       ...(headings.get(row.number) ?? []),
     ];
@@ -139,6 +140,12 @@ function createRemarkLister(table: NamedTable, spec: TableSpec<RegisterColumn>, 
       .slice(0, maxRemarks)
       .map((remark) => ({ ...remark, text: cut(Line.parse(remark.text)) }));
   };
+}
+
+/** A heading in a known column passes for an incomplete record. */
+function mayBeHeading({ serial, text }: RegisterRow): boolean {
+  const filled = registerTable.columns.filter((column) => text(column) !== "");
+  return filled.length === 1 || (/^(?:[IVX]+|[A-E])\b/u.test(serial) && !filled.includes("number"));
 }
 
 const listFilledColumns = (row: RegisterRow): string[] => row.listUnread().map(({ heading }) => heading);

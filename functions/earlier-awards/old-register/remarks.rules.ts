@@ -23,37 +23,38 @@ const occasions = "dot xuat, chuyen de, thuong xuyen, hang nam, thuong nien";
 
 const harmlessRemark = phrases(
   "ghi chu, ket qua, tinh trang, trang thai, dat, duoc khen, da khen, duoc duyet, da duyet, con hieu luc",
-  "da trao, da nhan, da phat, da trao tang, da nhan thuong, ghi lai, tap the, ca nhan",
+  "da trao, da nhan, da phat, da trao tang, da nhan thuong, ky nhan, da ky, khen thuong, ghi lai, tap the, ca nhan",
   times,
   occasions,
 );
 
 const harmlessHeading = phrases(
-  "so, so theo doi, danh sach, ds, bang, tong hop, th, thong ke, ket qua, phu luc, kem theo, cong tac, du lieu, data",
+  "so, theo doi, danh sach, ds, bang, tong hop, th, thong ke, ket qua, phu luc, kem theo, cong tac, du lieu, data",
   String.raw`sheet\d*, trang tinh\d*, trang_tinh\d*, kt\d*, tdkt, khen, khen thuong, thi dua, duoc khen, duoc khen thuong`,
   "cu, cac, cua, va, cap, tu, den, nay, truoc, giai doan, tong, cong, tong cong, duoc tang, danh hieu, hinh thuc",
   "tap the, ca nhan, ho gia dinh, don vi, can bo, thanh vien, nguoi, htx, hop tac xa, kinh te tap the, quy tin dung",
   "giay khen, bang khen, co, ky niem chuong, huan chuong, lao dong, chien s[iy], co so, xuat sac, tien tien, gk, bk, knc",
   "cstd, cstdcs, qd, quyet dinh, ngay ky, lien minh, lm, lmhtx, lmhtxvn, viet nam, ubnd, uy ban nhan dan, chu tich",
-  "thu tuong, chinh phu, nha nuoc, trung uong, bo, nganh, ban chap hanh, van phong, tinh, huyen, thanh pho",
-  "cong hoa xa hoi chu nghia, doc lap, tu do, hanh phuc",
+  "thu tuong, chinh phu, nha nuoc, trung uong, cap bo, nganh, hoi dong, ban chap hanh, van phong, tinh, huyen, thanh pho",
+  "khoi, cum, nong nghiep, phi nong nghiep, van tai, xay dung, thuong mai, dich vu, tieu thu cong nghiep, tin dung",
+  "cong hoa xa hoi chu nghia, doc lap, tu do, hanh phuc, bao cao, bc, dvt, don vi tinh, dong",
   times,
   occasions,
 );
 
-/** A place or a bloc has a name of its own, which no list holds. */
-const ownName =
-  /(?<!\bcap )\b(?:tinh|thanh pho|tp\.?|huyen|thi xa|phuong|khoi|cum)(?: [a-z]+){2}\b|^[a-z]+ [a-z]+(?=, ngay)/gu;
+/** No list holds every place. Its capitals tell "Huyện Sa Thầy" from "Huyện đề xuất", and so does a letterhead. */
+const placeName =
+  /(?<=(?:[Tt]ỉnh|[Tt]hành phố|TP\.?|[Hh]uyện|[Xx]ã|[Pp]hường))(?: \p{Lu}[\p{Ll}'’]*(?!\p{L})){1,3}|(?<=^LIÊN MINH (?:HTX|HỢP TÁC XÃ) (?:TỈNH|THÀNH PHỐ|TP\.?))(?: \p{Lu}+){1,3}$|^[\p{L} ]{1,20}(?=, ngày)/gu;
 
 /** Only a second guard, for text that is otherwise trusted. It needs the accents: "Huy" is a name. */
 const refusal =
-  /(?<!\p{L})(?:(?:không|chưa|ko) (?:đạt|được|đủ|khen|xét|duyệt|công nhận|có (?:qđ|quyết định))|(?:đã|bị|xin) (?:rút|loại)|(?<!tiêu |phân )h(?:ủy|uỷ)|(?:đang|mới|đã) (?:đề nghị|trình)|^đề nghị|dự kiến|bị thu hồi|thu hồi(?= (?:giấy|bằng|cờ|danh hiệu|qđ|quyết định|khen|theo|năm)|\P{L}*$))(?!\p{L})/iu;
+  /(?<!\p{L})(?:(?:không|chưa|ko) (?:đạt|được|đủ|khen|xét|duyệt|công nhận|có (?:qđ|quyết định))|(?:đã|bị|xin) (?:rút|loại|kỷ luật)|(?<=^|\()(?:rút|bỏ|loại|trượt)(?=\)|$)|(?<!tiêu |phân )h(?:ủy|uỷ)|(?:đang|mới|đã) (?:đề nghị|trình)|^(?:đề nghị|dự kiến)|bị thu hồi|thu hồi(?= (?:giấy|bằng|cờ|danh hiệu|qđ|quyết định|khen|theo|năm)|\P{L}*$))(?!\p{L})/iu;
 
 const hintsAtRefusal = (text: string): boolean => refusal.test(text.normalize("NFC"));
 
 /** Reads a heading, a title or a tab's name. */
 export function readHeading(text: string): Remark {
-  const isHarmless = consistsOf(harmlessHeading, normaliseForSearch(text).replaceAll(ownName, ""));
+  const isHarmless = consistsOf(harmlessHeading, text.normalize("NFC").replaceAll(placeName, ""));
   return { text, isHeading: true, isDoubtful: !isHarmless || hintsAtRefusal(text) };
 }
 

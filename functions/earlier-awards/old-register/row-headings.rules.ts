@@ -17,7 +17,7 @@ const defaultTabName = /^(?:sheet|trang[ _]tính)? ?\d*$/iu;
 const total = /^(?:tổng|cộng)(?!\p{L})/iu;
 
 /**
- * Maps the number of each award's row to the tab, titles and headings that it stands under. Any short row counts as a
+ * Maps the number of each award's row to the tab, titles and headings that it stands under, nearest first. Any short row counts as a
  * heading, even a hidden one: a needless question costs less than a missed "Đã thu hồi".
  */
 export function mapRowHeadings(
@@ -33,7 +33,13 @@ export function mapRowHeadings(
   let followsAward = false;
   for (const row of table.rows.filter(({ number }) => !headerRows.some((one) => one.number === number))) {
     if (awardNumbers.has(row.number)) {
-      byRow.set(row.number, [...tab, ...inForce.filter(isWorthShowing).map(({ remark }) => remark)]);
+      byRow.set(row.number, [
+        ...inForce
+          .filter(isWorthShowing)
+          .map(({ remark }) => remark)
+          .toReversed(),
+        ...tab,
+      ]);
       followsAward = true;
       continue;
     }
@@ -54,9 +60,10 @@ function readHeadingRow({ number, cells }: TableRow, isAboveHeader: boolean): He
   const texts = cells.filter(isFilled).map((cell) => Line.parse(convertLegacyFont(cellText(cell))));
   const worded = texts.filter((text) => /\p{L}{2}/u.test(text) && !/^[IVXL]+[.)]?$/u.test(text));
   const group = readGroup(number, texts);
-  if (worded.length === 0 || (!isAboveHeader && texts.length > maxHeadingCells)) return undefined;
+  const isSection = group?.level === "roman" || group?.level === "letter";
+  if (worded.length === 0 || (!isAboveHeader && !isSection && texts.length > maxHeadingCells)) return undefined;
 
-  const isNumbered = group?.level === "roman" || group?.level === "letter" || group?.level === "digit";
+  const isNumbered = isSection || group?.level === "digit";
   const parts = (isNumbered ? [group.text, ...worded.slice(1)] : worded).map(readHeading);
   const remark = {
     text: parts.map(({ text }) => text).join(" "),

@@ -4,7 +4,6 @@ import type { ListedAward } from "#schemas/earlier-awards/award-list.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { describeRow } from "./mended-rows.rules.ts";
 import { oldRegisterMessages } from "./old-register.messages.ts";
-import { joinRemarks } from "./remarks.rules.ts";
 import { type Tick, tickField } from "./rows-to-tick.rules.ts";
 
 type Props = { readonly ticks: readonly Tick[]; readonly unitNames: ReadonlyMap<string, string> };
@@ -44,9 +43,10 @@ type HintProps = { readonly tick: Tick; readonly describe: (award: ListedAward) 
 function TickHint({ tick: { awards, doubts, mends }, describe }: HintProps) {
   const { language } = usePageContext();
   const messages = oldRegisterMessages[language];
+  const shared = [...new Set(doubts.map(({ text }) => text))].join(" · ");
   return (
     <>
-      {doubts.length > 0 && <strong>{messages.remark(joinRemarks(doubts))} </strong>}
+      {doubts.length > 0 && <strong>{messages.remark(shared)} </strong>}
       {mends && (
         <>
           {messages.mended(describeRow(mends, language))}{" "}
@@ -55,9 +55,11 @@ function TickHint({ tick: { awards, doubts, mends }, describe }: HintProps) {
       )}
       {awards.length > 1 &&
         awards.map((award) => (
-          <span class="facts">
-            {describe(award)}. {award.remark}
-          </span>
+          <>
+            <br />
+            {describe(award)}
+            {award.remark !== shared && `. ${award.remark}`}
+          </>
         ))}
     </>
   );

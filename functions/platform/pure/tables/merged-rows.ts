@@ -31,6 +31,8 @@ export function resolveMergedRows(
 ): ResolvedRow[] {
   const mergesByTop = Map.groupBy(merges, ({ top }) => top);
   const known = new Set(columns.flat());
+  // Where every row is a record of its own, a merged remark is about each of them too.
+  const isShared = (index: number) => known.has(index) || (keyIndex < 0 && index !== serialIndex);
   const open = new Map<number, { readonly source: TableRow; readonly bottom: number }>();
   const resolved: ResolvedRow[] = [];
   let serialBottom = 0;
@@ -40,7 +42,7 @@ export function resolveMergedRows(
     for (const [index, { bottom }] of open) if (bottom < row.number) open.delete(index);
     const inherited = [...open];
     for (const { left, bottom } of starting)
-      if (bottom > row.number && known.has(left)) open.set(left, { source: row, bottom });
+      if (bottom > row.number && isShared(left)) open.set(left, { source: row, bottom });
     serialBottom = starting.find(({ left }) => left === serialIndex)?.bottom ?? serialBottom;
     if (row.hidden) continue;
     const keySource = inherited.find(([index]) => index === keyIndex)?.[1].source;

@@ -21,7 +21,7 @@ export const meetingMinutesText = {
   kind: "BIÊN BẢN",
   subject: (awards: string, year: number) => `Họp bình xét, suy tôn đề nghị tặng ${awards} năm ${year}`,
   season: (name: string) => `Đợt xét: ${name}.`,
-  time: (day = "ngày …… tháng …… năm ………") => `Thời gian: bắt đầu lúc …… giờ …… phút, ${day}.`,
+  time: (day = "ngày …… tháng …… năm ……") => `Thời gian: …… giờ …… phút, ${day}.`,
   sections: {
     members: "I. Thành phần",
     content: "II. Nội dung",

@@ -15,18 +15,9 @@ export type Scores = Pick<Candidate, "nominationId" | (typeof scoreKinds)[number
 
 type MinutedEntry = BlocMeeting["entries"][number] & { readonly isEntered: boolean };
 
-/**
- * Lists the entered results as the meeting decided them, before any withdrawal moved a rank, and then the nominees that
- * have none.
- */
-export function listMinutedEntries(
-  { nominees, season }: MeetingChoices,
-  draft: BlocMeeting | undefined,
-): MinutedEntry[] {
-  const entered = (draft?.entries ?? []).map(({ minutedRank: rank, ...entry }): MinutedEntry => {
-    if (rank === undefined) return { ...entry, isEntered: true };
-    return { ...entry, rank, runnerUp: rank > season.flagsPerCluster ? true : undefined, isEntered: true };
-  });
+/** Lists the results as the record states them, because its confirmer compares the two, and then the other nominees. */
+export function listMinutedEntries({ nominees }: MeetingChoices, draft: BlocMeeting | undefined): MinutedEntry[] {
+  const entered = (draft?.entries ?? []).map((entry) => ({ ...entry, isEntered: true }));
   const others = nominees.filter(({ nominationId }) => !entered.some((one) => one.nominationId === nominationId));
   return [
     ...entered.toSorted((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER)),

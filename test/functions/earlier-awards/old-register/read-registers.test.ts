@@ -394,6 +394,12 @@ describe("what may deny an award", () => {
     ["a heading above years", [header, [revoked], ["Năm 2022"], row, ["Năm 2023"], row], [revoked, revoked]],
     ["a heading within a year", [header, ["Năm 2022"], [revoked], row, ["Năm 2023"], row], [revoked, ""]],
     ["a note above rows", [header, row, ["Ghi chú: các HTX sau bị loại"], row], ["", "Ghi chú: các HTX sau bị loại"]],
+    [
+      "a heading with a count",
+      [header, row, ["II", revoked, null, "1 HTX", null, "xem lại"], row],
+      ["", `${revoked} 1 HTX xem lại`],
+    ],
+    ["a word in place of its number", [header, row, row.with(0, "Hủy")], ["", "Hủy"]],
     ["a title", [["DANH SÁCH ĐỀ NGHỊ KHEN THƯỞNG"], header, row], ["DANH SÁCH ĐỀ NGHỊ KHEN THƯỞNG"]],
     ["a letterhead", [["LIÊN MINH HTX TỈNH KON TUM", "Kon Tum, ngày 2 tháng 3 năm 2025"], header, row], [""]],
     ["a district and its total", [header, ["I", "Huyện Sa Thầy"], row, ["Cộng: 1"], row], ["", ""]],
@@ -403,9 +409,14 @@ describe("what may deny an award", () => {
     expect(await check(csv(rows))).toMatchObject({ doubts });
   });
 
-  it("a tab", async () => {
+  it.each(["Chờ ký", "Bỏ", "Tỉnh trả lại", "HUYỆN ĐỀ XUẤT"])("the tab “%s”", async (name) => {
     const sheet = aSheet([header, row]);
-    expect((await check(writeSheets({ "Sổ KT": sheet, "Chờ ký": sheet }))).doubts).toEqual(["", "Chờ ký"]);
+    expect((await check(writeSheets({ "Sổ KT": sheet, [name]: sheet }))).doubts).toEqual(["", name]);
+  });
+
+  it("a remark that is merged over several rows", async () => {
+    const sheet = aSheet([[...header, "Ghi chú"], [...row, "Hoãn"], row, row], ["G2:G3"]);
+    expect((await check(writeSheets({ Sổ: sheet }))).doubts).toEqual(["Ghi chú: Hoãn", "Ghi chú: Hoãn", ""]);
   });
 });
 
