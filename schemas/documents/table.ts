@@ -40,8 +40,11 @@ export type Table = {
   readonly delimited: boolean;
 };
 
+/** A note that is attached to a cell, and shows when the mouse is over it. */
+export type CellComment = { readonly row: number; readonly text: string };
+
 /** A sheet with the name on its tab. */
-export type NamedTable = Table & { readonly name: string };
+export type NamedTable = Table & { readonly name: string; readonly comments?: readonly CellComment[] };
 
 /** Something that the reader skipped, converted or doubts, which the uploader should check. */
 export const TableNote = z.object({

@@ -3,6 +3,7 @@ import type { NamedTable, Table, UnreadableFile } from "#schemas/documents/table
 import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readZipEntries, readZipEntry, streamZipEntry, type ZipEntry } from "../inspection/zip-entries.ts";
 import { type CellFormatter, createCellFormatter } from "./display-cell.ts";
+import { readComments } from "./read-comments.ts";
 import { type CellStyle, readSheet, type WorkbookContext } from "./read-sheet.ts";
 import { type AttributeReader, copyCellText, isTrue, streamXml } from "./stream-xml.ts";
 import type { TableBudget } from "./table-limits.ts";
@@ -39,7 +40,8 @@ export async function readWorkbook(
   const hiddenSheets = sheets.filter(({ hidden }) => hidden).map(({ name }) => name);
   if (readsAllSheets) {
     const inOrder = sheets.filter((sheet) => candidates.includes(sheet));
-    return { outcome: "read", ...(await readAllSheets(inOrder, context, budget)), hiddenSheets, otherSheets: [] };
+    const all = await readAllSheets(inOrder, context, findPart, budget);
+    return { outcome: "read", ...all, hiddenSheets, otherSheets: [] };
   }
 
   const best = await readBestSheet(candidates, score, context, budget);
@@ -63,9 +65,17 @@ function listCandidateSheets(
     .toSorted((one, other) => Number(other === active) - Number(one === active));
 }
 
-async function readAllSheets(entries: readonly SheetEntry[], context: WorkbookContext, budget: TableBudget) {
+async function readAllSheets(
+  entries: readonly SheetEntry[],
+  context: WorkbookContext,
+  findPart: PartFinder,
+  budget: TableBudget,
+) {
   const tables: NamedTable[] = [];
-  for (const { name, entry } of entries) tables.push({ ...(await readSheet(entry, context, budget)), name });
+  for (const { name, entry } of entries) {
+    const comments = await readComments(entry, findPart, budget);
+    tables.push({ ...(await readSheet(entry, context, budget)), name, comments });
+  }
 
   const [first] = tables;
   if (!first) throw new InvalidFile("damaged", "no-sheet");

@@ -20,7 +20,7 @@ export type WrittenDecision = {
   readonly issuer: string;
 };
 
-type DecisionCells = Pick<WrittenAward, "date" | "issuer" | "number">;
+type DecisionCells = Pick<WrittenAward, "date" | "issuer" | "number" | "sheet">;
 
 const writtenDate = /(?<![\d/])(?:\d{1,2} ?(?:[/.-]|tháng) ?\d{1,2} ?(?:[/.-]|năm) ?\d{4}|\d{4}-\d\d-\d\d)(?![\d/])/giu;
 const shortYearDate = /(?<![\d/])\d{1,2}[/.-]\d{1,2}(?:[/.-]\d{1,3})?(?![\d/])/u;
@@ -42,7 +42,7 @@ const listDates = ({ number, date }: DecisionCells): string[] => [
 ];
 
 /** What a register's other dates show about the order of day and month in one that could be either. */
-export type DateOrder = { readonly mayBeTypedMonthFirst: boolean; readonly mayBeStoredMonthFirst: boolean };
+export type DateOrder = { readonly mayBeTypedMonthFirst: boolean; readonly monthFirstSheets: ReadonlySet<string> };
 
 /** A date cell arrives in this form. */
 const storedDate = /^\d{4}-\d\d-\d\d$/u;
@@ -54,16 +54,25 @@ const monthsInYear = 12;
  * a typed 9/1/2019 as 1 September, and betrays itself by leaving 14/01/2020 as text.
  */
 export function readDateOrder(rows: readonly DecisionCells[]): DateOrder {
-  const countLateDays = (form: RegExp) =>
-    rows.filter(({ date }) => form.test(date) && Number(parseSheetDate(date)?.slice(-2)) > monthsInYear).length;
-  const leftAsText = countLateDays(dateThatExcelTakes);
+  const sheets = [...Map.groupBy(rows, ({ sheet }) => sheet)];
+  const isWholeFile = showsMonthFirstExcel(rows);
   return {
     mayBeTypedMonthFirst: rows
       .flatMap(listDates)
       .some((text) => !parseSheetDate(text) && parseMonthFirst(text) !== undefined),
-    // Several people may have typed into one file, so a late day that is stored does not clear the others.
-    mayBeStoredMonthFirst: leftAsText > 0 && leftAsText >= countLateDays(storedDate),
+    // Each year's sheet may have been typed on another computer.
+    monthFirstSheets: new Set(sheets.flatMap(([name, own]) => (isWholeFile || showsMonthFirstExcel(own) ? name : []))),
   };
+}
+
+/** Several people may have typed into one file, so a late day that is stored does not clear the others. */
+function showsMonthFirstExcel(rows: readonly DecisionCells[]): boolean {
+  // One decision's date is copied down many rows.
+  const dates = [...new Set(rows.map(({ date }) => date))];
+  const countLateDays = (form: RegExp) =>
+    dates.filter((date) => form.test(date) && Number(parseSheetDate(date)?.slice(-2)) > monthsInYear).length;
+  const leftAsText = countLateDays(dateThatExcelTakes);
+  return leftAsText > 0 && leftAsText >= countLateDays(storedDate);
 }
 
 function mayBeSwapped(cell: string): boolean {
@@ -88,7 +97,8 @@ export function readDecision(cells: DecisionCells, order: DateOrder): WrittenDec
   if (another !== undefined) return "two-dates";
   if (order.mayBeTypedMonthFirst && written.some((text) => parseMonthFirst(text) !== undefined)) return "date-order";
   // A date in the number's cell is text, and confirms the other.
-  if (order.mayBeStoredMonthFirst && written.length === 1 && mayBeSwapped(cells.date)) return "swapped-date";
+  if (order.monthFirstSheets.has(cells.sheet) && written.length === 1 && mayBeSwapped(cells.date))
+    return "swapped-date";
 
   const rest = cells.number.replaceAll(writtenDate, " ").replaceAll(dateLead, " ").replaceAll(/\s+/gu, " ");
   const numberText = rest.replaceAll(punctuationAtEnds, "").replace(numberLead, "");

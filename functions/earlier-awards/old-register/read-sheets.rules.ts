@@ -9,21 +9,13 @@ import {
 import { readStoredDay } from "#functions/platform/pure/tables/sheet-dates.ts";
 import { buildNote } from "#functions/platform/pure/tables/table-notes.ts";
 import type { NamedTable, Table, TableNote } from "#schemas/documents/table.ts";
-import {
-  maxListedAwards,
-  maxRemarks,
-  maxWrittenChars,
-  type Remark,
-  type WrittenAward,
-} from "#schemas/earlier-awards/award-list.ts";
+import { maxListedAwards, maxRemarks, maxWrittenChars, type WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import { Line } from "#schemas/primitives.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { resolveDittos } from "./ditto.rules.ts";
-import { emptyCellText } from "./old-register.messages.ts";
-import { lacksDecisionCode } from "./read-decision.rules.ts";
 import { collectivesTable, type RegisterColumn, registerTable } from "./register-table.rules.ts";
-import { findStrayRemarks, isVerdictColumn, meritHeading, putDoubtsFirst, readRemarkCells } from "./remarks.rules.ts";
-import { mapRowHeadings } from "./row-headings.rules.ts";
+import { meritHeading } from "./remarks.rules.ts";
+import { createRemarkLister } from "./row-remarks.rules.ts";
 import { isPeriodHeading, mapHeadingYears, readSheetYear, readStatedYear } from "./sheet-years.rules.ts";
 
 type RegisterRow = SheetDataRow<RegisterColumn>;
@@ -94,8 +86,9 @@ function readSheet(table: Table): {
 
 function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, read: readonly RegisterRow[]) {
   const records = resolveDittos(read.filter((row) => !isHeading(row)));
-  const findYear = createYearFinder(table, spec, records);
-  const listRemarks = createRemarkLister(table, spec, records);
+  const header = findHeader(table, spec) ?? { rows: [], labels: [], indexes: new Map() };
+  const findYear = createYearFinder(table, header.rows[0]?.number ?? 0, records);
+  const listRemarks = createRemarkLister(table, header, records);
 
   return records.map((row): Omit<WrittenAward, "sheet"> => {
     const text = (column: RegisterColumn) => cut(Line.parse(row.text(column)));
@@ -113,42 +106,12 @@ function toWrittenAwards(table: NamedTable, spec: TableSpec<RegisterColumn>, rea
       issuer: text("issuer"),
       birthYear: /(?:19|20)\d\d/u.exec(readUnread(row, birthHeading))?.[0] ?? "",
       headings: cut(headings.filter((heading) => heading !== "" && readStatedYear(heading) === undefined).join(", ")),
-      remarks: listRemarks(row),
+      remarks: listRemarks(row)
+        .slice(0, maxRemarks)
+        .map((remark) => ({ ...remark, text: cut(Line.parse(remark.text)) })),
     };
   });
 }
-
-function createRemarkLister(table: NamedTable, spec: TableSpec<RegisterColumn>, records: readonly RegisterRow[]) {
-  const awards = records.filter((row) => !mayBeHeading(row));
-  const headerRows = findHeader(table, spec)?.rows ?? [];
-  const headings = mapRowHeadings(table, headerRows, new Set(awards.map(({ number }) => number)));
-  const verdictColumns = [...new Set(awards.flatMap(listFilledColumns))].filter(isVerdictColumn);
-
-  return (row: RegisterRow): Remark[] => {
-    const gaps = verdictColumns.filter((heading) => !listFilledColumns(row).includes(heading));
-    const unusual = [
-      ...gaps.map((heading) => `${heading}: ${emptyCellText}`),
-      ...[row.text("number")].filter(lacksDecisionCode),
-    ];
-    const remarks = [
-      ...unusual.map((text) => ({ text, isHeading: false, isDoubtful: true })),
-      ...findStrayRemarks([row.serial, ...spec.columns.map((column) => row.text(column))]),
-      ...readRemarkCells(row.listUnread()),
-      ...(headings.get(row.number) ?? []),
-    ];
-    return putDoubtsFirst(remarks)
-      .slice(0, maxRemarks)
-      .map((remark) => ({ ...remark, text: cut(Line.parse(remark.text)) }));
-  };
-}
-
-/** A heading in a known column passes for an incomplete record. */
-function mayBeHeading({ serial, text }: RegisterRow): boolean {
-  const filled = registerTable.columns.filter((column) => text(column) !== "");
-  return filled.length === 1 || (/^(?:[IVX]+|[A-E])\b/u.test(serial) && !filled.includes("number"));
-}
-
-const listFilledColumns = (row: RegisterRow): string[] => row.listUnread().map(({ heading }) => heading);
 
 // These patterns match headings without accents.
 const birthHeading = /\b(?:nam|ngay) sinh\b/u;
@@ -170,10 +133,9 @@ function isHeading({ text }: RegisterRow): boolean {
 }
 
 /** Where rows give their own years, an empty cell is a gap: the heading above it may be the decision's year. */
-function createYearFinder(table: NamedTable, spec: TableSpec<RegisterColumn>, records: readonly RegisterRow[]) {
+function createYearFinder(table: NamedTable, headerStart: number, records: readonly RegisterRow[]) {
   if (records.some(({ text }) => text("year") !== "")) return ({ text }: RegisterRow) => text("year");
 
-  const headerStart = findHeader(table, spec)?.rows[0]?.number ?? 0;
   const titleRows = table.rows.filter(({ number, hidden }) => number < headerStart && !hidden);
   const years = mapHeadingYears(
     table.rows.filter(({ number }) => number > headerStart),

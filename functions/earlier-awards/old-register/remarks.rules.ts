@@ -48,9 +48,9 @@ const placeName =
 
 /** Only a second guard, for text that is otherwise trusted. It needs the accents: "Huy" is a name. */
 const refusal =
-  /(?<!\p{L})(?:(?:không|chưa|ko) (?:đạt|được|đủ|khen|xét|duyệt|công nhận|có (?:qđ|quyết định))|(?:đã|bị|xin) (?:rút|loại|kỷ luật)|(?<=^|\()(?:rút|bỏ|loại|trượt)(?=\)|$)|(?<!tiêu |phân )h(?:ủy|uỷ)|(?:đang|mới|đã) (?:đề nghị|trình)|^(?:đề nghị|dự kiến)|bị thu hồi|thu hồi(?= (?:giấy|bằng|cờ|danh hiệu|qđ|quyết định|khen|theo|năm)|\P{L}*$))(?!\p{L})/iu;
+  /(?<!\p{L})(?:(?:không|chưa|ko) (?:đạt|được|đủ|khen|xét|duyệt|công nhận|có (?:qđ|quyết định))|(?:đã|bị|xin) (?:rút|loại|kỷ luật)|(?<=^|\()(?:rút|bỏ|loại|trượt)(?=\)|$)|(?<!tiêu |phân )h(?:ủy|uỷ)|(?:đang|mới|đã) (?:đề nghị|trình)|^(?:đề nghị|dự kiến)|(?<!trì )hoãn|chờ (?:ký|xét|duyệt|qđ|quyết định)|trả (?:lại )?hồ sơ|bị thu hồi|thu hồi(?= (?:giấy|bằng|cờ|danh hiệu|qđ|quyết định|khen|theo|năm)|\P{L}*$))(?!\p{L})/iu;
 
-const hintsAtRefusal = (text: string): boolean => refusal.test(text.normalize("NFC"));
+export const hintsAtRefusal = (text: string): boolean => refusal.test(text.normalize("NFC"));
 
 /** Reads a heading, a title or a tab's name. */
 export function readHeading(text: string): Remark {
@@ -92,6 +92,12 @@ export function isVerdictColumn(heading: string): boolean {
 /** Finds a remark that was typed into a cell of the award itself, as in `Giám đốc (đã rút)`. */
 export const findStrayRemarks = (texts: readonly string[]): Remark[] =>
   texts.filter(hintsAtRefusal).map((text) => ({ text, isHeading: false, isDoubtful: true }));
+
+/** Finds a mark beside a row's number, such as `3*`, and what a post has in brackets. */
+export function findMarks(serial: string, position: string): Remark[] {
+  const marked = [...(/^[\d\s.,()+–-]*$/u.test(serial) ? [] : [serial]), ...(position.includes("(") ? [position] : [])];
+  return marked.map((text) => ({ text, isHeading: false, isDoubtful: true }));
+}
 
 export const putDoubtsFirst = (remarks: readonly Remark[]): Remark[] =>
   remarks.toSorted((one, other) => Number(other.isDoubtful) - Number(one.isDoubtful));

@@ -17,8 +17,8 @@ const defaultTabName = /^(?:sheet|trang[ _]tính)? ?\d*$/iu;
 const total = /^(?:tổng|cộng)(?!\p{L})/iu;
 
 /**
- * Maps the number of each award's row to the tab, titles and headings that it stands under, nearest first. Any short row counts as a
- * heading, even a hidden one: a needless question costs less than a missed "Đã thu hồi".
+ * Maps the number of each award's row to the tab, titles and headings that it stands under, nearest first. Any
+ * short row counts as a heading, even a hidden one: a needless question costs less than a missed "Đã thu hồi".
  */
 export function mapRowHeadings(
   table: NamedTable,
@@ -30,7 +30,7 @@ export function mapRowHeadings(
 
   const byRow = new Map<number, readonly Remark[]>();
   let inForce: readonly Heading[] = [];
-  let followsAward = false;
+  let sinceAward: readonly Heading[] = [];
   for (const row of table.rows.filter(({ number }) => !headerRows.some((one) => one.number === number))) {
     if (awardNumbers.has(row.number)) {
       byRow.set(row.number, [
@@ -40,14 +40,14 @@ export function mapRowHeadings(
           .toReversed(),
         ...tab,
       ]);
-      followsAward = true;
+      sinceAward = [];
       continue;
     }
 
     const heading = readHeadingRow(row, row.number < headerStart);
     if (!heading) continue;
-    inForce = enterHeading(inForce, heading, followsAward);
-    followsAward = false;
+    inForce = enterHeading(inForce, heading, sinceAward);
+    sinceAward = [...sinceAward, heading].slice(-maxDepth);
   }
   return byRow;
 }
@@ -82,9 +82,12 @@ function findUnnumberedLevel({ text, isDoubtful }: Remark): Level {
 }
 
 /** Unnumbered headings with no award between them nest, and a title holds for the whole sheet. */
-function enterHeading(inForce: readonly Heading[], heading: Heading, followsAward: boolean): Heading[] {
-  const nests = heading.level === "title" || (!followsAward && ["doubtful", "harmless"].includes(heading.level));
+function enterHeading(inForce: readonly Heading[], heading: Heading, sinceAward: readonly Heading[]): Heading[] {
+  const isUnnumbered = heading.level === "doubtful" || heading.level === "harmless";
+  const nests = heading.level === "title" || (isUnnumbered && sinceAward.length > 0);
   const ended = nests ? -1 : inForce.findLastIndex(({ level }) => level === heading.level);
-  const kept = ended < 0 ? inForce : inForce.slice(0, ended);
+  // "Đã thu hồi" directly above "Năm 2021" heads that year, although an earlier year stands above both.
+  const isAwaitingRows = (one: Heading) => one.level === "doubtful" && sinceAward.includes(one);
+  const kept = inForce.filter((one, index) => ended < 0 || index < ended || isAwaitingRows(one));
   return [...kept, heading].slice(-maxDepth);
 }

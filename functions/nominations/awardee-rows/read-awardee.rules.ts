@@ -43,6 +43,9 @@ const isFullName = (name: string): boolean => holdsOnlyName(name) && Line.parse(
 
 const oneOfStaff = /^(?:cán bộ|(?:thành|xã|nhân) viên|công (?:nhân|chức)|viên chức|người lao động)$/iu;
 
+/** What may be left of a name that means the unit beside it, after its words for the staff. */
+const wholeUnit = /^(?:(?:toàn |cả )?(?:htx|hợp tác xã|đơn vị)|nhân dân(?: và cán bộ)?|cb[\s,&-]*(?:tv|xv|nlđ))?$/iu;
+
 /** A household is neither a person nor a unit. */
 const nobody = /^(?:cá nhân$|(?:hộ|gia đình) )/iu;
 
@@ -65,7 +68,7 @@ export function readAwardee(
   if (oneOfStaff.test(staffWords) || nobody.test(name)) return { problem: "not-a-name", column: "name" };
 
   const others = (["unit", "position"] as const).map((column) => readCell(column, cells[column], findUnits));
-  if (/^(?:htx|hợp tác xã)?$/iu.test(bareName)) return readStaff(others);
+  if (wholeUnit.test(bareName)) return readStaff(others);
 
   const teamFirst = putTeamFirst(bareName, findUnits);
   if (teamFirst !== undefined) return readTeam(teamFirst, others, findUnits);

@@ -122,7 +122,7 @@ function collectHeaderLines<Column>(
     const isSpanned = table.merges.some(
       ({ top, bottom, left }) => top === row.number && bottom >= next.number && match(texts[left] ?? ""),
     );
-    if (!isSpanned && !continuesHeader(lines, below, match)) break;
+    if (!isSpanned && (headsGroup(lines, below, match) || !continuesHeader(lines, below, match))) break;
     lines.push(below);
   }
   return lines;
@@ -147,6 +147,20 @@ function spreadMerges({ merges }: Table, { number, cells }: TableRow): string[] 
 
 const stackAt = (lines: readonly (readonly string[])[], index: number): string[] =>
   lines.map((line) => line[index] ?? "").filter((text) => text !== "");
+
+/** "Tập thể" may head a column or a group. A group's heading fills the column of row numbers, or spans several known ones. */
+function headsGroup<Column>(
+  lines: readonly (readonly string[])[],
+  below: readonly string[],
+  match: Matcher<Column>,
+): boolean {
+  const filled = below.flatMap((text, index) => (text === "" ? [] : { text, above: stackAt(lines, index).join(" ") }));
+  const isNumbered = filled.some(
+    ({ text, above }) => isSerialLabel(above) && /^\p{L}/u.test(text) && !isSerialLabel(text),
+  );
+  const spanned = new Set(filled.flatMap(({ above }) => match(above)?.column ?? []));
+  return isNumbered || (spanned.size > 1 && filled.every(({ text }) => text === filled[0]?.text));
+}
 
 /** A second header row has a known heading, and no data under a heading found so far. */
 function continuesHeader<Column>(

@@ -161,6 +161,16 @@ describe("registers as offices keep them", () => {
     expect(awards).toEqual(["suoi-mo|HTX Suối Mơ|GK|2023|1/QĐ|2024-01-02"]);
   });
 
+  it.each<[unknown[], string[]]>([
+    [["I", "Tập thể"], []],
+    [["Tập thể"], ["A2:E2"]],
+    [[null, "Tập thể"], ["B2:E2"]],
+  ])("does not take the heading %j, merged over %j, for a second row of the header", async (heading, merges) => {
+    const header = ["STT", "Tên tập thể, cá nhân", "Hình thức", "Năm", "Số QĐ"];
+    const sheet = aSheet([header, heading, [1, "HTX Suối Mơ", "GK", 2023, "1/QĐ ngày 2/1/2024"]], merges);
+    expect(await check(writeSheets({ Sổ: sheet }))).toMatchObject({ years: [2023], doubts: [""] });
+  });
+
   it("counts the limit of rows over all sheets", async () => {
     const rows = (count: number) =>
       aSheet([
@@ -237,6 +247,9 @@ describe("a row", () => {
     [{ name: "Tập thể HTX Suối Mơ", unit: "xã Ia Chim" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
     [{ name: "Cán bộ và thành viên" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
     [{ name: "Tập thể" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ name: "Toàn đơn vị" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ name: "Nhân dân và cán bộ" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
+    [{ name: "Tập thể CB, TV" }, "suoi-mo|HTX Suối Mơ|GK|2023"],
     [{ unit: "HTXNN Hương Sen" }, "huong-sen|@Lê Văn An|GK|2023"],
     [{ unit: "H.T.X nong nghiep Huong Sen" }, "huong-sen|@Lê Văn An|GK|2023"],
     [{ unit: "GĐ HTX DV-TM Tân Lập" }, "tan-lap|@Lê Văn An|GK|2023"],
@@ -371,6 +384,8 @@ describe("what may deny an award", () => {
     ["Thành tích", "Không đủ điều kiện", true],
     ["Trích yếu", "V/v thu hồi Giấy khen", true],
     ["Chức vụ", "Giám đốc (đã rút)", true],
+    ["Chức vụ", "Giám đốc (để sau)", true],
+    ["Thành tích", "Hoãn", true],
     ["Thành tích", "Làm tốt công tác thu hồi nợ", false],
     ["Thành tích", "Tiêu hủy rác đúng quy định", false],
     ["Ghi chú", "Đã trao dịp 11/4", false],
@@ -400,6 +415,22 @@ describe("what may deny an award", () => {
       ["", `${revoked} 1 HTX xem lại`],
     ],
     ["a word in place of its number", [header, row, row.with(0, "Hủy")], ["", "Hủy"]],
+    ["a mark beside its number", [header, row, row.with(0, "2*")], ["", "2*"]],
+    ["a heading between years", [header, ["Năm 2023"], row, [revoked], ["Năm 2023"], row], ["", revoked]],
+    ["a heading between sections", [header, ["I. Cấp tỉnh"], row, [revoked], ["I. Cấp tỉnh"], row], ["", revoked]],
+    ["a section without rows", [header, ["II", revoked], ["III", "Cá nhân"], row, ["IV", revoked]], [""]],
+    [
+      "a remark that runs into the next row",
+      [[...header, "Ghi chú"], row, [...row.map(() => ""), revoked], row],
+      [`Ghi chú: ${revoked}`, ""],
+    ],
+    [
+      "a footnote with a name",
+      [header, row, row.with(1, "HTX Đồi Chè"), ["Ghi chú:"], ["- HTX Đồi Chè để sau"]],
+      ["", "- HTX Đồi Chè để sau"],
+    ],
+    ["a footnote without a name", [header, row, [null, "(Số 1 không được duyệt)"]], ["(Số 1 không được duyệt)"]],
+    ["signatures", [header, row, [], ["Nơi nhận:"], ["- Lưu VT"], [null, "Người lập biểu"], [null, "Y Hoa"]], [""]],
     ["a title", [["DANH SÁCH ĐỀ NGHỊ KHEN THƯỞNG"], header, row], ["DANH SÁCH ĐỀ NGHỊ KHEN THƯỞNG"]],
     ["a letterhead", [["LIÊN MINH HTX TỈNH KON TUM", "Kon Tum, ngày 2 tháng 3 năm 2025"], header, row], [""]],
     ["a district and its total", [header, ["I", "Huyện Sa Thầy"], row, ["Cộng: 1"], row], ["", ""]],
@@ -414,6 +445,12 @@ describe("what may deny an award", () => {
     expect((await check(writeSheets({ "Sổ KT": sheet, [name]: sheet }))).doubts).toEqual(["", name]);
   });
 
+  it("a comment on a cell", async () => {
+    const sheet = aSheet([header, row, row]);
+    sheet["B3"].c = [{ a: "Lan", t: revoked }];
+    expect((await check(writeSheets({ Sổ: sheet }))).doubts).toEqual(["", revoked]);
+  });
+
   it("a remark that is merged over several rows", async () => {
     const sheet = aSheet([[...header, "Ghi chú"], [...row, "Hoãn"], row, row], ["G2:G3"]);
     expect((await check(writeSheets({ Sổ: sheet }))).doubts).toEqual(["Ghi chú: Hoãn", "Ghi chú: Hoãn", ""]);
@@ -426,10 +463,21 @@ describe("a date that Excel stored", () => {
   it.each<[string, unknown[], number[]]>([
     ["is doubtful beside a late day that stayed text", ["14/01/2024", stored(9, 1), stored(3, 3)], [3]],
     ["is trusted if late days are stored too", ["14/01/2024", stored(9, 1), stored(1, 15), stored(1, 16)], []],
+    ["is doubtful if one late day is copied down", ["14/01/2024", stored(9, 1), stored(1, 15), stored(1, 15)], [3]],
     ["is trusted beside text that no Excel takes", ["ngày 14/01/2024", stored(9, 1)], []],
   ])("%s", async (_, dates, doubtfulRows) => {
     const rows = dates.map((date) => ["HTX Suối Mơ", "GK", 2023, "4/QĐ", date]);
     const file = writeSheets({ Sổ: aSheet([["Họ và tên", "Hình thức", "Năm", "Số QĐ", "Ngày ký"], ...rows]) });
     expect((await check(file)).leftOut).toEqual(doubtfulRows.map((number) => [number, causes["swapped-date"]]));
+  });
+
+  it("is doubtful on its own sheet, although another was typed rightly", async () => {
+    const toSheet = (...dates: unknown[]) =>
+      aSheet([
+        ["Họ và tên", "Hình thức", "Năm", "Số QĐ", "Ngày ký"],
+        ...dates.map((date) => ["HTX Suối Mơ", "GK", 2023, "4/QĐ", date]),
+      ]);
+    const sheets = { a: toSheet("14/01/2024", stored(9, 1)), b: toSheet(stored(1, 15), stored(1, 16), stored(1, 9)) };
+    expect((await check(writeSheets(sheets))).leftOut).toEqual([[3, causes["swapped-date"]]]);
   });
 });
