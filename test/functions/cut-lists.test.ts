@@ -273,6 +273,7 @@ it("leads to the oldest entries of the seat log", async () => {
       },
     })),
   );
+  await write([{ at: keys.seatLogHead(), set: { version: 210 }, when: "present" }]);
   const list = { show: showSeatLog, viewer: await viewerOf("desk"), parameter: "after" };
   expect(await readToEnd({ ...list, item: /Lý do \d+/gu })).toEqual({ pages: 2, items: 210 });
 });

@@ -188,9 +188,9 @@ describe("a correction that overtakes another change of the registry", () => {
 
 describe("a verification that an honest write overtakes", () => {
   it("reports no difference in the seat log", async () => {
-    const listEvents = overtakenBy(() => saveRows({ people: [hoa] }), deps.seatChanges.listEvents);
+    const listChain = overtakenBy(() => saveRows({ people: [hoa] }), deps.seatChanges.listChain);
     const checks = await withRequestCache(() =>
-      verifySeats({ ...deps, seatChanges: { ...deps.seatChanges, listEvents } }),
+      verifySeats({ ...deps, seatChanges: { ...deps.seatChanges, listChain } }),
     );
     expect(checks.flatMap(({ differences }) => differences)).toEqual([]);
   });

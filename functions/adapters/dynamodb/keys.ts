@@ -61,6 +61,7 @@ export const keys = {
   /** The seat log: its head, which every change advances, and its events. */
   seatLogHead: (): ItemKey => ({ PK: "SEAT-LOG", SK: "END" }),
   seatEvent: (number: number): ItemKey => ({ PK: "SEAT-LOG", SK: `EVENT#${padTo6(number)}` }),
+  awardEvent: (number: number): ItemKey => ({ PK: "SEAT-LOG", SK: `EVENT-AWARD#${padTo6(number)}` }),
   cluster: (id: string, year: number): ItemKey => ({ PK: `CLUSTER#${id}`, SK: `YEAR#${year}` }),
   /** A year has few scales, so they share one partition. */
   scale: (clusterId: string, year: number, allianceId?: string): ItemKey => ({

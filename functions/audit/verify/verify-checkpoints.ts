@@ -14,6 +14,7 @@ import {
   type CurrentChain,
 } from "../checks/check-checkpoints.rules.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
+import { loadSeatLog } from "./load-seat-log.ts";
 import { tryRead } from "./read-records.ts";
 
 type AuditedRecords = {
@@ -32,7 +33,7 @@ export async function verifyCheckpoints(
   const result = await tryRead("a checkpoint", () => deps.checkpoints.listAll());
   if (result.outcome === "corrupt") return [{ checked: "Checkpoints.", differences: [result.why] }];
   const { check, checkpointed } = replayCheckpoints(result.found, deps.hasher);
-  const seats = await tryRead("the log of roles", () => deps.seatChanges.listEvents());
+  const seats = await tryRead("the log of roles", async () => (await loadSeatLog(deps)).events);
   const chains = [
     ...buildChains(audited),
     ...buildOpeningChains(audited, checkpointed, deps.hasher),

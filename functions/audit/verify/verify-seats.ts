@@ -1,4 +1,3 @@
-import { invalidateRequestCache } from "#functions/platform/request-cache.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
@@ -11,7 +10,8 @@ import { checkLateAwardRefusals, findLateAwardRefusal } from "../checks/check-aw
 import { checkDeadlines, checkEarlierAwards, checkLegalChanges } from "../checks/check-entries.rules.ts";
 import type { NominationRecord } from "../checks/check-nominations.rules.ts";
 import { checkAppliedRegulations, checkRegulations } from "../checks/check-regulations.rules.ts";
-import { checkSeats, checkSigner, type SeatLog } from "../checks/check-seats.rules.ts";
+import { checkSeats, checkSigner } from "../checks/check-seats.rules.ts";
+import { loadSeatLog } from "./load-seat-log.ts";
 import { tryRead } from "./read-records.ts";
 
 /**
@@ -72,15 +72,4 @@ export async function verifySeatOfSigner(
   return result.outcome === "read"
     ? checkSigner(decision, result.found, signingSeat)
     : [{ checked: "Signer.", differences: [result.why] }];
-}
-
-async function loadSeatLog({ seatChanges }: Pick<Deps, "seatChanges">): Promise<SeatLog> {
-  const end = await seatChanges.getLogHead();
-  const events = await seatChanges.listEvents();
-  if (events.length === end.version) return { end, events };
-
-  // Read again if a concurrent write made the head and the entries inconsistent.
-  invalidateRequestCache(false);
-  const isUnchanged = (await seatChanges.getLogHead()).version === end.version;
-  return isUnchanged ? { end, events } : loadSeatLog({ seatChanges });
 }

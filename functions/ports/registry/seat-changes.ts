@@ -80,10 +80,12 @@ export type SeatChangeStore = {
     },
   ) => Promise<void>;
   readonly findEvent: (number: number) => Promise<SeatEvent | undefined>;
-  /** Lists the events of the hash-chained seat log, oldest first: all of them, or only the last `latest`. */
+  /** Lists the seat log's events about the registry, oldest first: all of them, or only the last `latest`. */
   readonly listEvents: (latest?: number) => Promise<SeatEvent[]>;
-  /** Newest first. */
+  /** The same events, newest first. */
   readonly listEventPage: (limit: number, cursor?: string) => Promise<Page<SeatEvent>>;
+  /** Lists the whole hash chain, with its events about earlier awards, or a range of its numbers. Oldest first. */
+  readonly listChain: (range?: { readonly first: number; readonly last: number }) => Promise<SeatEvent[]>;
   /** Returns the seat log's current version and head hash. */
   readonly getLogHead: () => Promise<SeatLogHead>;
 };

@@ -47,7 +47,10 @@ describe("an older session whose opening checkpoint covers only its lists", () =
     const deps = stubDeps({
       checkpoints: { listAll: () => Promise.resolve([{ number: 1, checkpoint }]) },
       hasher: sha256Hex,
-      seatChanges: { listEvents: () => Promise.resolve([]) },
+      seatChanges: {
+        getLogHead: () => Promise.resolve({ version: 0, chainHead: genesisHash }),
+        listChain: () => Promise.resolve([]),
+      },
     });
     const checks = await verifyCheckpoints(deps, { sessions: [session] });
     return checks.flatMap((check) => check.differences);

@@ -126,7 +126,7 @@ async function listDifferences(): Promise<string[]> {
   const nominations = await deps.nominations.findMany([nominationId]);
   const records = nominations.map((nomination) => ({ nomination, events: [] }) as never);
   const confirmed = await deps.earlierAwards.listByState("confirmed");
-  const logged = checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher);
+  const logged = checkEarlierAwards(confirmed, await deps.seatChanges.listChain(), deps.hasher);
   return [...logged, await verifyCorrections(deps, records)].flatMap(({ differences }) => differences);
 }
 

@@ -90,7 +90,7 @@ it("blocks a second medal until an overseer withdraws the entry with a reason, a
   expect(await obstacles("MEDAL_COOP")).toEqual(["granted-before"]);
   const [entry] = await deps.earlierAwards.listByState("confirmed");
   const audit = async (entries = [entry!]) =>
-    checkEarlierAwards(entries, await deps.seatChanges.listEvents(), sha256Hex).flatMap(
+    checkEarlierAwards(entries, await deps.seatChanges.listChain(), sha256Hex).flatMap(
       ({ differences }) => differences,
     );
   expect(await audit()).toEqual([]);
@@ -102,7 +102,7 @@ it("blocks a second medal until an overseer withdraws the entry with a reason, a
   await act(1, "lan", "withdraw", "Nhầm người");
   expect(await obstacles("MEDAL_COOP")).toEqual([]);
   expect(await audit([])).toEqual([]);
-  expect((await deps.seatChanges.listEvents()).slice(-3).map(({ kind }) => kind)).toEqual([
+  expect((await deps.seatChanges.listChain()).slice(-3).map(({ kind }) => kind)).toEqual([
     "award-entered",
     "award-confirmed",
     "award-withdrawn",

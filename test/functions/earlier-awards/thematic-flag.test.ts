@@ -67,7 +67,7 @@ it("marks a thematic flag of data format 19, which still agrees with the log", a
   await separateThematicFlags({ table, scanner: scanFromStart() });
   expect(await findYearFlag()).toBeUndefined();
   const confirmed = await deps.earlierAwards.listByState("confirmed");
-  expect(checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher)).toMatchObject([
+  expect(checkEarlierAwards(confirmed, await deps.seatChanges.listChain(), deps.hasher)).toMatchObject([
     { differences: [] },
   ]);
 });

@@ -128,7 +128,7 @@ describe("a correction of a whole paper", () => {
     const confirmed = await deps.earlierAwards.listByState("confirmed");
     expect(confirmed.map(({ entered }) => entered.by.id)).toEqual(["admin", "admin", "admin"]);
     const checks = [
-      ...checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher),
+      ...checkEarlierAwards(confirmed, await deps.seatChanges.listChain(), deps.hasher),
       await verifyCorrections(
         deps,
         dossiers.map((nomination) => ({ nomination, events: [] }) as never),

@@ -7,7 +7,7 @@ import { eraseIfAddress, toErasedAddress } from "#schemas/values/erased.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import { buildMailItem } from "../messaging/mail-outbox.ts";
-import { loadSeatEvents } from "../seats/dynamo-seat-log.ts";
+import { loadSeatEvents } from "../seats/seat-log-reads.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 

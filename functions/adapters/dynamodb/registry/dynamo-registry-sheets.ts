@@ -5,10 +5,10 @@ import type { Clock } from "#functions/ports/system.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { RegistryImport, StaffImport, type UnitWithOfficers } from "#schemas/registry/registry-sheet.ts";
 import { Organisation, Person } from "#schemas/registry/registry.ts";
-import { SeatEvent } from "#schemas/registry/seat-change.ts";
 import { addSeconds, isInForce } from "#schemas/values/dates.ts";
 import { keys } from "../keys.ts";
-import { loadSeatLogHead, writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
+import { writeWithSeatLog, listImportIds } from "../seats/dynamo-seat-log.ts";
+import { loadSeatEventPage, loadSeatLogHead } from "../seats/seat-log-reads.ts";
 import type { WorkTable } from "../work-table.ts";
 import { findFormerOwners, findPeopleByEmail } from "./people-by-email.ts";
 import { SeatListRow } from "./registry-writes.ts";
@@ -38,16 +38,12 @@ export function dynamoRegistrySheets(table: WorkTable, clock: Clock): RegistrySh
     { seen, provinces }: RegistryImport,
     officerIds: ReadonlySet<string>,
   ): Promise<boolean> => {
-    const newEventCount = (await loadSeatLogHead(table)).version - seen;
-    if (newEventCount === 0) return false;
-    if (newEventCount > maxEventsToCheck) return true;
-    const { PK: partition } = keys.seatLogHead();
-    const query = { partition, prefix: "EVENT#", newestFirst: true, limit: newEventCount };
-    const { items } = await table.query(SeatEvent, query);
+    const { items, next } = await loadSeatEventPage(table, { after: seen, limit: maxEventsToCheck });
+    if (next !== undefined) return true;
+
     const ids = new Set(items.flatMap(({ facts }) => facts["organisation"] ?? []));
     const touched = await table.getMany(Organisation, [...ids].map(keys.organisation));
     return (
-      items.length < newEventCount ||
       items.some(({ kind }) => kind === "loaded") ||
       items.some(({ facts }) => officerIds.has(facts["person"] ?? facts["to"] ?? "")) ||
       touched.some(({ province }) => provinces.includes(province)) ||

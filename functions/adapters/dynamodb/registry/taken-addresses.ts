@@ -1,6 +1,7 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Person } from "#schemas/registry/registry.ts";
-import { listImportIds, loadSeatLogHead } from "../seats/dynamo-seat-log.ts";
+import { listImportIds } from "../seats/dynamo-seat-log.ts";
+import { loadSeatLogHead } from "../seats/seat-log-reads.ts";
 import type { WorkTable } from "../work-table.ts";
 import { findPeopleByEmail } from "./people-by-email.ts";
 import { listUnwrittenChanges } from "./sheet-parts.ts";

@@ -9,9 +9,10 @@ import { prepareNominationSave } from "../nominations/nomination-writes.ts";
 import { buildPhoneWrite } from "../registry/phone-changes.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
-import { loadSeatEvents, loadSeatLogHead, writeWithSeatLog } from "./dynamo-seat-log.ts";
+import { writeWithSeatLog } from "./dynamo-seat-log.ts";
 import { withVacatedMailbox } from "./mailbox-writes.ts";
 import { buildPasskeyRemovalWrites } from "./passkey-writes.ts";
+import { loadChain, loadSeatEventPage, loadSeatEvents, loadSeatLogHead } from "./seat-log-reads.ts";
 
 const pendingProposals = { index: "byDue", partition: indexPartitions.dueOf("SEATS") } as const;
 
@@ -37,16 +38,12 @@ export const dynamoSeatChanges = (table: WorkTable): SeatChangeStore => ({
 
   listEvents: async (latest) => {
     if (latest === undefined) return loadSeatEvents(table);
-    return (await listEventPage(table, latest)).items.toReversed();
+    return (await loadSeatEventPage(table, { limit: latest })).items.toReversed();
   },
-  listEventPage: (limit, cursor) => listEventPage(table, limit, cursor),
+  listEventPage: (limit, cursor) => loadSeatEventPage(table, { limit, cursor }),
+  listChain: (range) => loadChain(table, range),
   getLogHead: () => loadSeatLogHead(table),
 });
-
-function listEventPage(table: WorkTable, limit: number, cursor?: string) {
-  const { PK: partition } = keys.seatLogHead();
-  return table.query(SeatEvent, { partition, prefix: "EVENT#", newestFirst: true, limit, cursor });
-}
 
 /** Builds the writes for a seat proposal, with an optimistic lock. It is indexed as pending until it is answered. */
 export function buildProposalWrites(proposal: Proposal | undefined): TableWrite[] {

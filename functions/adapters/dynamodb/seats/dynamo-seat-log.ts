@@ -7,7 +7,7 @@ import type { Instant } from "#schemas/primitives.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { RegistryImport } from "#schemas/registry/registry-sheet.ts";
 import { Person, PersonRole } from "#schemas/registry/registry.ts";
-import { type NewSeatEvent, SeatEvent, SeatLogHead } from "#schemas/registry/seat-change.ts";
+import type { NewSeatEvent, SeatLogHead } from "#schemas/registry/seat-change.ts";
 import {
   isDecidingRole,
   type LoggedSeat,
@@ -15,7 +15,7 @@ import {
   seatsInLog,
   serialiseSeats,
 } from "#schemas/rules/registry/seat-log.rules.ts";
-import { canonicalJson, chainEntries, genesisHash } from "#schemas/values/audit-chain.ts";
+import { canonicalJson, chainEntries } from "#schemas/values/audit-chain.ts";
 import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import { sha256Hex, keys } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
@@ -24,6 +24,7 @@ import { buildRoleQuery, SeatListRow } from "../registry/registry-writes.ts";
 import { applyPendingSheetParts } from "../registry/sheet-parts.ts";
 import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
+import { loadSeatEvents, loadSeatLogHead, toEventKey } from "./seat-log-reads.ts";
 
 /** A change of the registry, and the event that logs it. */
 export type LoggedChange = {
@@ -39,14 +40,6 @@ export type LoggedChange = {
 
 /** The spreadsheet imports that may still have rows to write. */
 type PendingImports = readonly NonNullable<LoggedChange["sheet"]>[];
-
-/** Loads all events of the seat log, oldest first. */
-export const loadSeatEvents = (table: WorkTable): Promise<SeatEvent[]> =>
-  table.queryAll(SeatEvent, { partition: keys.seatLogHead().PK, prefix: "EVENT#" });
-
-/** Loads the seat log's version and head hash. An empty log has version 0. */
-export const loadSeatLogHead = async (table: WorkTable): Promise<SeatLogHead> =>
-  (await table.get(SeatLogHead, keys.seatLogHead())) ?? { version: 0, chainHead: genesisHash };
 
 /** Lists the spreadsheet imports that may still have rows to write. */
 export const listImportIds = ({ sheet, sheets = [] }: SeatLogHead): string[] => [
@@ -121,7 +114,7 @@ function buildLogWrites(
   return [
     { put: { ...keys.seatLogHead(), ...head }, when: version === 0 ? "absent" : { version } },
     ...events.map((chained): TableWrite => ({
-      put: { ...keys.seatEvent(chained.number), ...chained },
+      put: { ...toEventKey(chained), ...chained },
       when: "absent",
     })),
     buildChainHeadWrite({ kind: "seats", id: "seats", count: last.number, head: last.hash }),

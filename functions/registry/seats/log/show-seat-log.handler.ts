@@ -6,7 +6,7 @@ import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import type { Language } from "#schemas/primitives.ts";
-import type { SeatEvent } from "#schemas/registry/seat-change.ts";
+import type { SeatEvent, SeatLogHead } from "#schemas/registry/seat-change.ts";
 import { seatsInLog } from "#schemas/rules/registry/seat-log.rules.ts";
 import { seatLogMessages } from "./seat-log.messages.ts";
 import { SeatLogPage } from "./seat-log.page.tsx";
@@ -20,10 +20,11 @@ export async function showSeatLog(
   deps: DepsFrom<typeof dependencies>,
   { pageContext, query, viewer }: SignedInRequest,
 ): Promise<Reply> {
-  const [{ items, next }, end] = await Promise.all([
-    deps.seatChanges.listEventPage(eventsPerPage, query.get("after") ?? undefined),
-    deps.seatChanges.getLogHead(),
-  ]);
+  const end = await deps.seatChanges.getLogHead();
+  const range = selectRange(end, query.get("after"));
+  const items = (await deps.seatChanges.listChain(range)).toReversed();
+  const next = range.first > 1 ? String(range.first) : undefined;
+
   // A province's own seasons and blocs are not the council's or the chairman's to read.
   const events = findDeskSeat(viewer)
     ? items
@@ -34,6 +35,13 @@ export async function showSeatLog(
     end,
     names: await loadNames(deps, events),
   });
+}
+
+/** The page continues below the event numbered `after`. Any other value starts the list again. */
+function selectRange({ version }: SeatLogHead, after: string | null): { first: number; last: number } {
+  const shown = Number(after);
+  const last = Number.isInteger(shown) && shown > 1 && shown <= version ? shown - 1 : version;
+  return { first: Math.max(1, last - eventsPerPage + 1), last };
 }
 
 /** The event stays in the list, so that the count still matches the hash chain. */

@@ -89,7 +89,7 @@ const listHistory = (name: string) => loadPastAwards(deps, { kind: "individual",
 
 async function listDifferences() {
   const confirmed = await deps.earlierAwards.listByState("confirmed");
-  return checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher).flatMap(
+  return checkEarlierAwards(confirmed, await deps.seatChanges.listChain(), deps.hasher).flatMap(
     ({ differences }) => differences,
   );
 }

@@ -64,7 +64,7 @@ it("lets the office change the answer for the history and the dossier, without b
   idOf(await answer("desk", id, "another"));
   expect(await readVerdicts()).toEqual([0, 1]);
   const confirmed = await deps.earlierAwards.listByState("confirmed");
-  const checks = checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher);
+  const checks = checkEarlierAwards(confirmed, await deps.seatChanges.listChain(), deps.hasher);
   expect(checks.flatMap(({ differences }) => differences)).toEqual([]);
 });
 

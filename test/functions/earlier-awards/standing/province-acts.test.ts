@@ -104,7 +104,7 @@ const commonTotals: Total<Followed>[] = [
       const { records } = await loadNominationRecords(deps, ids);
       const confirmed = await deps.earlierAwards.listByState("confirmed");
       const checks = [
-        ...checkEarlierAwards(confirmed, await deps.seatChanges.listEvents(), deps.hasher),
+        ...checkEarlierAwards(confirmed, await deps.seatChanges.listChain(), deps.hasher),
         ...(await verifySubmissions(deps, records)),
         await verifyCorrections(deps, records),
       ];

@@ -6,6 +6,7 @@ import { editOrganisation } from "#functions/registry/organisations/edit-organis
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { dayBefore, toLocalDate } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
+import { confirmEarlierAwards } from "#test/support/an-earlier-award.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { registrySheetDriver } from "./registry-sheet-fixture.ts";
@@ -159,6 +160,12 @@ it("is outdated if a new officer's address changes after the preview", async () 
   const person = { ...(await findLua()), email: "moi@tanlap.example" };
   await deps.registry.saveEdit({ people: [person] }, { ...bySystem, kind: "corrected", facts: { person: person.id } });
   expect((await lists.review("lan", path, "Rà soát")).status).toBe(409);
+});
+
+it("is not outdated by an award that the province confirms after the preview", async () => {
+  const { path } = await lists.upload("lan", toFile(first));
+  await confirmEarlierAwards(deps, 1);
+  expect((await lists.review("lan", path, "Rà soát")).status).toBe(303);
 });
 
 it("keeps a sheet's correction when an old registry file is loaded again", async () => {
