@@ -6,15 +6,12 @@ import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
-import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
-import { formatCurrentEnding } from "../dossier/nomination.messages.ts";
-import { formatPause } from "../turn/pause.messages.ts";
+import { formatDossierState } from "./dossier-state.messages.ts";
 import { listMessages } from "./list.messages.ts";
 
 type Names = { readonly organisations: readonly Organisation[] };
@@ -98,7 +95,7 @@ function PlaceFolds({ title, nominations, organisations, isPaged, isShort }: Fol
     <div class="card listing">
       <h2>{title}</h2>
       {isPaged && <p class="facts">{listMessages[language].countsOfPage}</p>}
-      {[...Map.groupBy(nominations, (one) => describePlace(one, language))].map(([place, items]) => (
+      {[...Map.groupBy(nominations, (one) => formatDossierState(one, language))].map(([place, items]) => (
         <NameFolds title={place} items={items} isOpen={(one) => isShort || isInterrupted(one)} render={render} />
       ))}
     </div>
@@ -134,16 +131,3 @@ const isInterrupted = (nomination: Nomination): boolean => isBlocked(nomination)
 /** Interrupted dossiers come first, then those with the most stages left. */
 const rankPlace = (nomination: Nomination): number =>
   isInterrupted(nomination) ? Number.MIN_SAFE_INTEGER : nomination.current - nomination.route.length;
-
-function describePlace(nomination: Nomination, language: Language): string {
-  const { state, route, current } = nomination;
-  if (state === "closed") return formatCurrentEnding(nomination, language);
-
-  const pause = formatPause(nomination, language);
-  if (pause !== undefined) return pause;
-
-  const stage = route[current]?.name;
-  return state === "returned" || stage === undefined
-    ? listMessages[language].returned
-    : getStageTitles(stage, nomination).title[language];
-}

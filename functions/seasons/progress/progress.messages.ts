@@ -118,13 +118,6 @@ export const progressMessages = defineMessages({
       award: "Hình thức",
       state: "Tình trạng",
       none: "Chưa có hồ sơ nào được nộp.",
-      states: {
-        awaited: "Đã trình, chờ kết quả",
-        held: "Được khen",
-        refused: "Không được khen",
-        revoked: "Đã bị thu hồi",
-        voided: "Ghi nhầm là được khen",
-      },
     },
   },
   en: {
@@ -236,13 +229,6 @@ export const progressMessages = defineMessages({
       award: "Award",
       state: "State",
       none: "No dossier has been submitted.",
-      states: {
-        awaited: "Proposed, awaiting the answer",
-        held: "Awarded",
-        refused: "Not awarded",
-        revoked: "Revoked",
-        voided: "Recorded as awarded by mistake",
-      },
     },
   },
 });

@@ -10,7 +10,7 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { awaitsReview, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { listDrafts } from "../edit/season-drafts.ts";
 import { loadSeasonView } from "./load-season-view.ts";
-import { ProvinceSeasonPage } from "./province-dossiers.page.tsx";
+import { ProvinceSeasonPage } from "./season-dossiers.page.tsx";
 
 type SeasonDeps = Pick<Deps, "awardRegister" | "clock" | "nominations" | "registry" | "sessions" | "submissions">;
 

@@ -1,4 +1,4 @@
-import { formatPause } from "#functions/nominations/turn/pause.messages.ts";
+import { formatDossierState } from "#functions/nominations/list/dossier-state.messages.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -12,7 +12,6 @@ import { provinceSeasonMessages } from "../province-season.messages.ts";
 import { provinceSeasonsPath } from "../province-season.page.tsx";
 import { OfficeDraftList, type OfficeDrafts } from "./office-drafts.page.tsx";
 import { progressMessages } from "./progress.messages.ts";
-import { titleStage } from "./season-steps.rules.ts";
 import { SeasonLayout, type SeasonView } from "./season-view.page.tsx";
 
 type Props = {
@@ -27,13 +26,11 @@ export function ProvinceSeasonPage({ view, allianceId, officeDrafts, dossiers, n
   const { language } = usePageContext();
   const { list } = progressMessages[language];
   const toRow = (dossier: Nomination) => {
-    const { state, name, award } = awardStanding(dossier);
-    const stage = dossier.state === "returned" ? "revision" : dossier.route[dossier.current]?.name;
-    const title = dossier.state !== "closed" && stage ? titleStage(stage, true, language) : list.states[state];
+    const { name, award } = awardStanding(dossier);
     return {
       nominee: <a href={routes.nomination(dossier.id)}>{labelNominee({ ...dossier.nominee, name })}</a>,
       award: shortAwardName(award)[language],
-      state: formatPause(dossier, language) ?? title,
+      state: formatDossierState(dossier, language),
     };
   };
   return (
