@@ -56,9 +56,7 @@ it("shows where a dossier waits and waited, with its votes and its decision", as
     "Cluster vote",
   ]);
   expect(waiting.texts("main").join()).not.toMatch(/Cluster vote(?:: | · Running \()Cluster vote/u);
-  expect(await listNominations(host)).toEqual([
-    { ...runningNomination(run), currentState: "Open stage", stageState: "Cluster vote" },
-  ]);
+  expect(await listNominations(host)).toEqual([{ ...runningNomination(run), currentState: "Cluster vote" }]);
   const vietnamese = await open(url, "vi");
   expect(vietnamese.texts(".waits b")).toEqual(["Tỉnh thẩm định", "Cụm bình xét"]);
   expect(waiting.texts(".waits [aria-current]")).toEqual([

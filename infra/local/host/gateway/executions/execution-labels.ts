@@ -5,10 +5,10 @@ import { PlannedStage } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { padDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { getStageTitles } from "#schemas/rules/provincial.rules.ts";
+import { functionArn } from "../../local-config.ts";
 import type { NamedExecution } from "./execution-records.ts";
 import { executionMessages } from "./executions.messages.ts";
 import type { StateVisit } from "./read-execution.ts";
-import { toStepName } from "./stage-states.ts";
 
 type ExecutionLabel = { readonly title: string; readonly facts: string };
 
@@ -53,7 +53,10 @@ function labelStage(stage: StageName | undefined, record: NamedExecution["record
 }
 
 const NominationInput = z.object({ stages: z.array(PlannedStage) });
-const TaskParameters = z.object({ Payload: z.object({ current: z.int().optional(), round: z.int().optional() }) });
+const TaskParameters = z.object({
+  FunctionName: z.string(),
+  Payload: z.object({ current: z.int().optional(), round: z.int().optional() }),
+});
 
 /** Says for whom a state waits, in the reader's language and with a province's own titles. */
 export function labelVisit(
@@ -64,13 +67,17 @@ export function labelVisit(
 ): string | undefined {
   const messages = executionMessages[language];
   const { parameters = "null" } = events.find(({ type }) => type === "TaskScheduled")?.details ?? {};
-  const { current = 0, round = 1 } = TaskParameters.safeParse(JSON.parse(parameters)).data?.Payload ?? {};
-  const stage = NominationInput.safeParse(JSON.parse(input)).data?.stages[current]?.name;
+  const task = TaskParameters.safeParse(JSON.parse(parameters)).data;
+  const { current = 0, round = 1 } = task?.Payload ?? {};
+  if (task?.FunctionName === functionArn("OpenStage")) {
+    const stage = NominationInput.safeParse(JSON.parse(input)).data?.stages[current]?.name;
+    return labelStage(stage, record, language);
+  }
+
   return new Map([
-    ["Open stage", labelStage(stage, record, language)],
     ["Await revision", messages.revision],
     ["Invite voters", messages.round(round)],
     ["Ask chair", messages.chair],
     ["Request signature", stages.decision.shortTitle[language]],
-  ]).get(toStepName(state));
+  ]).get(state);
 }

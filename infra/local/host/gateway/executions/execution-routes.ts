@@ -12,7 +12,6 @@ import { executionPath, type ExecutionRows, executionsPath, renderExecutionList 
 import { renderExecutionPage } from "./execution-page.ts";
 import { addRecords, findRelated } from "./execution-records.ts";
 import { readExecution } from "./read-execution.ts";
-import { toExecutionJson } from "./stage-states.ts";
 
 export type ExecutionDeps = {
   /** Undefined with an external Step Functions. */
@@ -32,8 +31,7 @@ export const createExecutionHandler =
     const { pathname, searchParams } = new URL(request.url ?? "", "http://localhost");
     const path = pathname.replace(/\/$/u, "");
     const executions = workflows?.executions() ?? [];
-    if (path === executionsPath && accept?.includes("text/html") !== true)
-      return jsonReply(200, executions.map(toExecutionJson));
+    if (path === executionsPath && accept?.includes("text/html") !== true) return jsonReply(200, executions);
 
     const call = createAwsCaller({ url: endpoints.dynamodb, name: "dynamodb", target: "DynamoDB_20120810" }, access);
     const loadRows = async (list: readonly ExecutionInfo[]): Promise<ExecutionRows> => {
