@@ -10,6 +10,7 @@ import { Id } from "#schemas/primitives.ts";
 import type { RegistryImport, StaffImport } from "#schemas/registry/registry-sheet.ts";
 import { answerLoggedAct } from "../answer-logged-act.ts";
 import { hasNominationsInProgress, managerActor, loadManagedProvinces } from "../organisations/managed-provinces.ts";
+import { seatChangeDependencies } from "../seats/seat-change-deps.ts";
 import { hasBlocVotedSince } from "./check-sheet-blocs.ts";
 import { commitSheetForm } from "./preview/commit-form.rules.ts";
 import { CommitSheetPage, SheetProgressPage } from "./preview/commit-sheet.page.tsx";
@@ -18,22 +19,7 @@ import { commitStaff } from "./staff/commit-staff.ts";
 /** Time that one request spends writing. The user then sees the progress, and the next request continues. */
 const writeBudgetSeconds = 15;
 
-const dependencies = [
-  providers.clock,
-  providers.decisions,
-  providers.hasher,
-  providers.links,
-  providers.mailer,
-  providers.mailRecords,
-  providers.mode,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-  providers.registrySheets,
-  providers.seatChanges,
-  providers.sessions,
-  providers.taskSources,
-];
+const dependencies = [...seatChangeDependencies, providers.registrySheets];
 
 type CommitDeps = DepsFrom<typeof dependencies>;
 type CommitRequest = SignedInRequest<{ sheet: string }>;

@@ -21,6 +21,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { isVacatedAddress } from "#schemas/values/vacated-address.ts";
 import { assertUnchanged } from "../assert-unchanged.ts";
 import { loadManagedOrganisation } from "../organisations/managed-provinces.ts";
+import { seatChangeDependencies } from "../seats/seat-change-deps.ts";
 import { proposeChange } from "../second-approval/propose-change.ts";
 import { proposedPath } from "../second-approval/proposed-path.rules.ts";
 import { needsSecondApproval } from "../second-approval/second-approval.ts";
@@ -31,22 +32,7 @@ import { correctionForm } from "./correct.rules.ts";
 import { wouldLoseSecondPerson } from "./last-second-person.ts";
 import type { PersonCorrection } from "./people.mails.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.decisions,
-  providers.hasher,
-  providers.links,
-  providers.mailer,
-  providers.mailRecords,
-  providers.mode,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-  providers.seatChanges,
-  providers.seating,
-  providers.sessions,
-  providers.taskSources,
-];
+const dependencies = [...seatChangeDependencies, providers.seating];
 
 type CorrectPersonDeps = DepsFrom<typeof dependencies>;
 

@@ -16,6 +16,7 @@ import type { Proposal } from "#schemas/registry/seat-change.ts";
 import { isEndedByAddressChange, isSameAddress } from "#schemas/rules/registry/address.rules.ts";
 import { changeKind } from "#schemas/rules/registry/proposal-kinds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { seatChangeDependencies } from "../seats/seat-change-deps.ts";
 import { simulateRegulation } from "../vote-regulations/simulate-regulation.ts";
 import { type ProposalAnswerDeps, applyProposal, followUpOnProposal, buildAnswerEvent } from "./apply-proposal.ts";
 import { findAwardRefusalApprovers } from "./ask-for-award-refusal.ts";
@@ -201,23 +202,11 @@ export const handler = page({
   run: inject(
     [
       providers.ballotBoxes,
-      providers.clock,
-      providers.decisions,
+      ...seatChangeDependencies,
       providers.executions,
-      providers.hasher,
-      providers.links,
-      providers.mailer,
-      providers.mailRecords,
-      providers.mode,
-      providers.nominations,
       providers.passkeys,
-      providers.publicUrl,
-      providers.registry,
-      providers.seatChanges,
       providers.seating,
-      providers.sessions,
       providers.stalls,
-      providers.taskSources,
     ],
     answerProposal,
   ),

@@ -18,28 +18,14 @@ import { mailboxMessages } from "../../people/pass-mailbox.messages.ts";
 import { isMailboxTicked } from "../../people/pass-mailbox.rules.ts";
 import type { MailboxObstacle } from "../../people/pass-mailbox.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
+import { seatChangeDependencies } from "../seat-change-deps.ts";
 import { appointSuccessor, type SuccessorResult } from "./appoint-successor.ts";
 import { appointMessages } from "./appoint.messages.ts";
 import { AppointPage } from "./appoint.page.tsx";
 import { assignableRoles, appointForm, describeAppointmentRefusal } from "./appoint.rules.ts";
 import { type Appointment, mustPropose } from "./appoint.ts";
 
-const dependencies = [
-  providers.clock,
-  providers.decisions,
-  providers.hasher,
-  providers.links,
-  providers.mailer,
-  providers.mailRecords,
-  providers.mode,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-  providers.seatChanges,
-  providers.seating,
-  providers.sessions,
-  providers.taskSources,
-];
+const dependencies = [...seatChangeDependencies, providers.seating];
 
 type AppointDeps = DepsFrom<typeof dependencies>;
 type AppointRequest = SignedInRequest<{ organisation: string }>;

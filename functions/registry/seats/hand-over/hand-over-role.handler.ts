@@ -28,27 +28,12 @@ import { fillBlankPhone, withPhone } from "../holder-phone.ts";
 import { ineligibilityMessages } from "../ineligibility.messages.ts";
 import { findRoleIneligibility, type RoleIneligibility } from "../ineligibility.rules.ts";
 import { toLeaverQuery } from "../other-roles/load-other-roles.ts";
+import { seatChangeDependencies } from "../seat-change-deps.ts";
 import { followUpOnHandOver, handOverSeat } from "./hand-over-seat.ts";
 import { HandOverPage } from "./hand-over.page.tsx";
 import { handOverForm, listOutgoingHolders } from "./hand-over.rules.ts";
 
-const dependencies = [
-  providers.ballotBoxes,
-  providers.clock,
-  providers.decisions,
-  providers.hasher,
-  providers.links,
-  providers.mailer,
-  providers.mailRecords,
-  providers.mode,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-  providers.seatChanges,
-  providers.seating,
-  providers.sessions,
-  providers.taskSources,
-];
+const dependencies = [providers.ballotBoxes, ...seatChangeDependencies, providers.seating];
 
 type HandOverDeps = DepsFrom<typeof dependencies>;
 type HandOverRequest = AuthorisedRequest<{ role: string; organisation: string }>;

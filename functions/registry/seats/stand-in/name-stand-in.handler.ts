@@ -1,4 +1,3 @@
-import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -18,6 +17,7 @@ import { appointPath, seatKey } from "#schemas/work/obligation.ts";
 import { loadRegisteredName } from "../../people/load-registered-name.ts";
 import { registryMessages } from "../../registry.messages.ts";
 import { proposedPath } from "../../second-approval/proposed-path.rules.ts";
+import { seatChangeDependencies } from "../seat-change-deps.ts";
 import { appointStandIn } from "./appoint-stand-in.ts";
 import { endStandIn } from "./end-stand-in.ts";
 import { loadStandIns, loadWaitingProposals } from "./load-stand-ins.ts";
@@ -25,22 +25,7 @@ import { standInMessages } from "./stand-in.messages.ts";
 import { type ListedStandIn, StandInPage } from "./stand-in.page.tsx";
 import { type CoveredSeat, listCoveredSeats, standInForm } from "./stand-in.rules.ts";
 
-const dependencies = [
-  ...stallDependencies,
-  providers.clock,
-  providers.decisions,
-  providers.hasher,
-  providers.links,
-  providers.mailer,
-  providers.mailRecords,
-  providers.mode,
-  providers.nominations,
-  providers.publicUrl,
-  providers.registry,
-  providers.seatChanges,
-  providers.sessions,
-  providers.taskSources,
-];
+const dependencies = [...stallDependencies, ...seatChangeDependencies];
 
 type StandInDeps = DepsFrom<typeof dependencies>;
 
