@@ -1,20 +1,14 @@
 import { hasAbandonedClaim } from "#functions/decisions/draft/drafting-work.rules.ts";
-import { loadUnitContexts } from "#functions/nominations/concerns/load-unit-contexts.ts";
-import { refreshConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
-import { mayBeOutdated } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import { markScorePause } from "#functions/nominations/scores/correction/bloc-pause.ts";
 import {
   reconcileNomination,
   type ReconcileOutcome,
   type NominationWorkflowState,
 } from "#functions/nominations/stages/reconcile-nomination.ts";
-import { recusalBatchSize, refreshReview } from "#functions/nominations/stages/refresh-recusals.ts";
-import { findCoveringSession, isOnList } from "#functions/nominations/stages/waiting.rules.ts";
 import { log } from "#functions/platform/logger.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ExecutionRef } from "#functions/ports/workflows.ts";
-import { followUpAwardRefusal } from "#functions/registry/second-approval/ask-for-award-refusal.ts";
 import { loadDossiers } from "#functions/work/records/load-dossiers.ts";
 import { awaitsAnyWorkflow, loadFailingWorkflows, maxHealthyRuns } from "#functions/work/stalls/failing-workflows.ts";
 import { createStallRecorder, type FoundStall } from "#functions/work/stalls/scan-stalls.ts";
@@ -22,18 +16,13 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
-import { applyLateTimeout } from "./apply-late-timeout.ts";
-import { followCouncilDay } from "./follow-council-day.ts";
-import { followIntake, notifyLateArrival } from "./follow-intake.ts";
+import { notifyLateArrival } from "./follow-intake.ts";
 import { createVoteObstacleMarker } from "./mark-vote-obstacles.ts";
 import type { ApplyMergers } from "./mergers/apply-mergers.ts";
-import { followEndedUnit } from "./mergers/follow-ended-unit.ts";
 import { createClusterReassigner } from "./mergers/reassign-to-cluster.ts";
-import { moveFromDayOff } from "./move-from-day-off.ts";
-import { followPlaces } from "./places/follow-places.ts";
-import { followNewOfficers } from "./reminders/follow-new-officers.ts";
 import type { Findings } from "./reminders/follow-up.ts";
 import { followUpDossier } from "./reminders/sources.ts";
+import { repairNominations } from "./repair-nominations.ts";
 import type { SweepDeps } from "./sweep-deps.ts";
 import type { SweepSteps } from "./sweep-steps.ts";
 
@@ -99,7 +88,7 @@ async function loadScanContext(deps: SweepDeps, input: ScanInput, attempt: Sweep
 async function scanBatch(deps: SweepDeps, context: ScanContext, batch: readonly Nomination[]): Promise<void> {
   const { scan, unfinished, attempt, applyMergers, hasWorkflowFailed, failing, recordStalls } = context;
   const merged = (await applyMergers?.(batch)) ?? batch;
-  const current = await refreshNominations(deps, merged, unfinished, attempt);
+  const current = await repairNominations(deps, merged, unfinished, attempt);
 
   const states = await loadWorkflowStates(deps, current, hasWorkflowFailed ?? (() => false));
   const scanned = await markVoteObstacles(deps, context, states);
@@ -167,57 +156,6 @@ async function followUpWork(
   else if (dossier) await followUpDossier(deps, findings, dossier);
 
   if (dossier) await notifyLateArrival(deps, dossier);
-}
-
-/** Brings each nomination's concerns, unit, deadline, place and recusals up to date. One whose refresh fails stays as it was. */
-async function refreshNominations(
-  deps: SweepDeps,
-  batch: readonly Nomination[],
-  unfinished: readonly SessionSummary[],
-  attempt: SweepSteps["attempt"],
-): Promise<Nomination[]> {
-  const contextOf = await attempt("Load units", () => loadUnitContexts(deps, batch));
-  const noted = await mapInBatches(batch, async (one) => {
-    if (one.refusal)
-      return (await attempt("Follow up refusal", () => followUpAwardRefusal(deps, one.id), one.id)) ?? one;
-    // Every other approval refreshes the concerns itself, but a ballot reads no nomination.
-    const session = findCoveringSession(one, unfinished);
-    const isOnBallot = session?.state === "open" && isOnList(session, one);
-    if (!isOnBallot && contextOf && !mayBeOutdated(one, contextOf(one))) return one;
-    return (await attempt("Refresh concerns", () => refreshConcerns(deps, [one]), one.id))?.[0] ?? one;
-  });
-
-  const followUnit = async (one: Nomination) => followNewOfficers(deps, await followEndedUnit(deps, one));
-  const owned = await mapInBatches(
-    noted,
-    async (one) => (await attempt("Follow unit", () => followUnit(one), one.id)) ?? one,
-  );
-
-  const moveDeadline = async (one: Nomination) => {
-    const onWorkingDay = await moveFromDayOff(deps, one);
-    return followCouncilDay(deps, await followIntake(deps, onWorkingDay), unfinished);
-  };
-  const moved = await mapInBatches(
-    owned,
-    async (one) => (await attempt("Move deadline", () => moveDeadline(one), one.id)) ?? one,
-  );
-
-  const marked = await mapInBatches(
-    moved,
-    async (one) => (await attempt("Follow places", () => followPlaces(deps, one), one.id)) ?? one,
-  );
-
-  const timedOut = await mapInBatches(
-    marked,
-    async (one) => (await attempt("Apply late timeout", () => applyLateTimeout(deps, one, unfinished), one.id)) ?? one,
-  );
-
-  // A term that begins or ends overnight, a merger and an import all change who is recused.
-  return mapInBatches(
-    timedOut,
-    async (one) => (await attempt("Refresh recusals", () => refreshReview(deps, one), one.id)) ?? one,
-    recusalBatchSize,
-  );
 }
 
 /** Whether a workflow could not be recovered. `outcome` is undefined if the attempt failed. */
