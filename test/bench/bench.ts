@@ -56,7 +56,7 @@ async function bench(args: readonly string[]): Promise<number> {
   const begun = performance.now();
   const load = [loadNow()];
   const figures: Figure[] = [];
-  let isComplete = true;
+  const unmeasured: string[] = [];
   for (const [name, measure] of Object.entries(subjects)) {
     if (chosen.length > 0 && !chosen.includes(name)) continue;
     console.error(`measuring ${name} …`);
@@ -64,7 +64,7 @@ async function bench(args: readonly string[]): Promise<number> {
       figures.push(...(await measure()));
     } catch (error) {
       console.error(`${name} could not be measured:`, error);
-      isComplete = false;
+      unmeasured.push(name);
     }
   }
   load.push(loadNow());
@@ -74,14 +74,14 @@ async function bench(args: readonly string[]): Promise<number> {
   if (args.includes("--json")) {
     const machine = { node: process.version, platform: process.platform, cores, load };
     const judged = figures.map((figure) => ({ ...figure, within: isWithinTarget(figure) }));
-    console.log(JSON.stringify({ machine, seconds, figures: judged }, null, 2));
+    console.log(JSON.stringify({ machine, seconds, unmeasured, figures: judged }, null, 2));
   } else {
-    console.log(formatReport(figures));
+    console.log(formatReport(figures, unmeasured));
     console.log(
       `Node ${process.version}, ${cores} cores, load ${load.join(" at the start, ")} at the end, ${seconds} s.`,
     );
   }
-  return isComplete && !figures.some(isMissedCount) ? 0 : 1;
+  return unmeasured.length === 0 && !figures.some(isMissedCount) ? 0 : 1;
 }
 
 const loadNow = () => Number((loadavg()[0] ?? 0).toFixed(1));

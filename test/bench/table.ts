@@ -2,18 +2,20 @@ import { isMissedCount, isWithinTarget, type Figure } from "./support/figure.ts"
 
 const headers = ["subject", "figure", "value", "unit", "aim", "within"] as const;
 
-/** Formats the headline figures, then every figure that misses its target. */
-export function formatReport(figures: readonly Figure[]): string {
+/** Formats the headline figures, then every figure that misses its target. `unmeasured` names the subjects that failed. */
+export function formatReport(figures: readonly Figure[], unmeasured: readonly string[]): string {
   const headlines = figures.filter(({ isHeadline }) => isHeadline);
   const misses = figures.filter((figure) => isWithinTarget(figure) === false);
   const counts = misses.filter(isMissedCount).length;
-  const verdict =
-    misses.length === 0
-      ? "Every target is met."
-      : `Missed targets: ${misses.length}. Counts among them, which fail the run: ${counts}.`;
+  const shortfalls = [
+    ...(unmeasured.length > 0 ? [`Could not be measured, which fails the run: ${unmeasured.join(", ")}.`] : []),
+    ...(misses.length > 0
+      ? [`Missed targets: ${misses.length}. Counts among them, which fail the run: ${counts}.`]
+      : []),
+  ];
   return [
     ...(headlines.length > 0 ? [formatTable(headlines)] : []),
-    verdict,
+    ...(shortfalls.length > 0 ? shortfalls : ["Every target is met."]),
     ...(misses.length > 0 ? [formatTable(misses)] : []),
     `--json prints all ${figures.length} figures.`,
   ].join("\n\n");
