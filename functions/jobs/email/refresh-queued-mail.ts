@@ -74,7 +74,7 @@ async function refreshRequestMail(
   const request = open.find(({ number }) => number === occasion) ?? open.at(-1);
   if (!request) return undefined;
   const [session, nomination] = await Promise.all([
-    deps.taskSources.findSessionHead(request.sessionId),
+    deps.sessions.findHead(request.sessionId),
     deps.nominations.find(subjectId),
   ]);
   if (session?.state !== "open" || !nomination || nomination.state === "closed") return undefined;

@@ -9,7 +9,6 @@ import type { Seat } from "#schemas/registry/registry.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import type { OperationStatus } from "#schemas/runtime/operation.ts";
 import type { AwaitedAnswer } from "#schemas/submissions/submission-answer.ts";
-import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { EarlierAwardStore } from "../registry/earlier-awards.ts";
 import type { SeatChangeStore } from "../registry/seat-changes.ts";
@@ -46,8 +45,6 @@ export type TaskSources = {
   readonly countUnsubmitted: (allianceId: string, limit: number) => Lagging<number | undefined>;
   /** Lists the latest proposals of an alliance that have unanswered entries, and its unsigned lists. */
   readonly listAwaitedAnswers: (allianceId: string) => Lagging<AwaitedAnswer[]>;
-  /** Finds a session without its lists of voters and nominees. */
-  readonly findSessionHead: (id: Id) => Promise<SessionSummary | undefined>;
   readonly findOperationStatus: () => Promise<OperationStatus | undefined>;
   readonly findOwnAlliance: () => Promise<OwnAlliance | undefined>;
   readonly findCampaignYearById: (id: string) => Promise<CampaignYear | undefined>;

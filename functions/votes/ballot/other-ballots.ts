@@ -8,7 +8,7 @@ import { loadOwnBallot, type ownBallotDependencies, sendOwnBallotLink } from "./
 
 /** Lists the open votes to which a member was invited, apart from one, whether or not the member has voted. */
 export async function loadOtherOpenVotes(
-  { clock, registry, taskSources }: Pick<Deps, "clock" | "registry" | "taskSources">,
+  { clock, registry, sessions, taskSources }: Pick<Deps, "clock" | "registry" | "sessions" | "taskSources">,
   { personId, email }: Voter,
   exceptId: string,
 ): Promise<SessionSummary[]> {
@@ -19,7 +19,7 @@ export async function loadOtherOpenVotes(
   if (links.length === 0) return [];
   const seats = await registry.listSeatsByPerson(personId, toLocalDate(now));
   const votes = selectCurrentLinks(links, seats).map(async ({ subjectId, occasion }) => {
-    const session = await taskSources.findSessionHead(subjectId);
+    const session = await sessions.findHead(subjectId);
     const isOpen =
       session?.round === occasion && sessionDisplayState(session, now) === "open" && session.closesAt > now;
     return isOpen ? [session] : [];

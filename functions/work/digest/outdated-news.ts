@@ -21,7 +21,7 @@ type Target =
   | { readonly page: "earlier-award" | "nomination" | "register" | "session"; readonly id: string }
   | { readonly page: "awardees-sheet" | "desk" | "other" };
 
-type NewsDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "registry" | "taskSources">;
+type NewsDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "registry" | "sessions" | "taskSources">;
 
 /** Selects the held emails that are for a seat which was left, or whose news was undone or answered since. */
 export async function selectOutdatedNews(
@@ -101,8 +101,8 @@ function isOverturned({ result }: Mail, nomination: StandingFields): boolean {
   return result.outcome === "awarded" ? state === "revoked" || state === "voided" : state === "held";
 }
 
-async function isSessionCurrent({ registry, taskSources }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {
-  const session = await taskSources.findSessionHead(id);
+async function isSessionCurrent({ registry, sessions }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {
+  const session = await sessions.findHead(id);
   const season = session && (await registry.findSeason(session.seasonId));
   if (!session || !season) return true;
 

@@ -115,8 +115,8 @@ async function loadApprovalWork(deps: WorkDeps, link: WorkLink, now: Instant): P
   return isApprover ? listWork("link", { link, proposal: facts }, now) : [];
 }
 
-async function loadSessionWork({ taskSources }: WorkDeps, link: WorkLink, now: Instant): Promise<Work[]> {
-  const session = await taskSources.findSessionHead(link.subjectId);
+async function loadSessionWork({ sessions }: WorkDeps, link: WorkLink, now: Instant): Promise<Work[]> {
+  const session = await sessions.findHead(link.subjectId);
   if (link.purpose === "chair") return listWork("link", { link, session }, now);
   if (session?.round !== link.occasion) return [];
 
@@ -187,9 +187,9 @@ async function mayApprove(deps: WorkDeps, link: WorkLink, proposal: Proposal): P
 }
 
 /** A request is due when its vote closes, and a vote can be extended. */
-async function loadAskingSession({ taskSources }: WorkDeps, events: readonly NominationEvent[]) {
+async function loadAskingSession({ sessions }: WorkDeps, events: readonly NominationEvent[]) {
   const request = extractRequests(events).findLast(({ answer }) => !answer);
-  return request && (await taskSources.findSessionHead(request.sessionId));
+  return request && (await sessions.findHead(request.sessionId));
 }
 
 async function loadUnlinkedQuestions(

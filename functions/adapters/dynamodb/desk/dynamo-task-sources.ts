@@ -8,7 +8,6 @@ import { ListedNomination, listedNominationAttributes, Nomination } from "#schem
 import { StageRecord } from "#schemas/nominations/stage.ts";
 import { CampaignYear } from "#schemas/registry/pledge.ts";
 import { OperationStatus } from "#schemas/runtime/operation.ts";
-import { SessionSummary } from "#schemas/votes/session.ts";
 import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
 import { dynamoEarlierAwards } from "../awards/dynamo-earlier-awards.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -111,7 +110,6 @@ export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: O
       }),
     listAwaitedAnswers: (allianceId) => listAwaitedAnswers(table, allianceId),
     listQuestionedIds: (ownerId) => listQuestionedIds(table, ownerId),
-    findSessionHead: (id) => table.get(SessionSummary, keys.session(id)),
     findOperationStatus: () => table.get(OperationStatus, keys.operation()),
     findOwnAlliance: ownAlliance.load,
     findCampaignYearById: (id) => table.get(CampaignYear, keys.campaignYear(id)),

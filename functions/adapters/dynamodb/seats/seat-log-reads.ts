@@ -40,7 +40,10 @@ export async function loadChain(
   range?: { readonly first: number; readonly last: number },
 ): Promise<SeatEvent[]> {
   const bounds = range
-    ? [keys.seatEvent, keys.awardEvent].map((key) => ({ prefix: key(range.first).SK, throughPrefix: key(range.last).SK }))
+    ? [keys.seatEvent, keys.awardEvent].map((key) => ({
+        prefix: key(range.first).SK,
+        throughPrefix: key(range.last).SK,
+      }))
     : [{ prefix: "EVENT#" }, { prefix: "EVENT-AWARD#" }];
   const parts = await Promise.all(bounds.map((bound) => table.queryAll(SeatEvent, { partition, ...bound })));
   return parts.flat().toSorted((one, other) => one.number - other.number);
