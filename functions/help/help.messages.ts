@@ -53,8 +53,10 @@ const vi = (daysOf: DaysOf): Guides => ({
         "Không tải được tệp lên?",
         `Nếu mất mạng giữa chừng, hãy bấm “Gửi lại”. Nếu đã đóng trang, hãy mở lại hồ sơ: mỗi trang còn thiếu có nút gửi riêng, và bản cũ được giữ đến khi bản mới đủ trang. Mỗi tệp tối đa ${maxMegabytes} MB.`,
       ],
-      ["Chưa có mã đăng nhập?", "Xin xem mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh."],
-      ["Mất máy đang giữ đăng nhập?", "Ông/bà đăng nhập ở máy khác rồi đăng xuất. Máy đã mất sẽ thôi giữ đăng nhập."],
+      [
+        "Chưa có mã đăng nhập, hoặc mất máy?",
+        "Xin tìm mã trong mục Thư rác. Nếu đã đổi địa chỉ thư, xin báo Liên minh HTX tỉnh. Nếu mất máy, hãy đăng nhập ở máy khác rồi đăng xuất: máy đã mất sẽ thôi giữ đăng nhập.",
+      ],
     ],
   },
   reviewer: {
@@ -167,10 +169,9 @@ const en = (daysOf: DaysOf): Guides => ({
         `If the connection drops, press “Send again”. If you have closed the page, open the dossier: it has a button for each missing page, and keeps an old version until the new one is whole. A file may have up to ${maxMegabytes} MB.`,
       ],
       [
-        "Where is my sign-in code?",
-        "Look in your spam folder. If your address has changed, tell the provincial alliance.",
+        "No sign-in code, or a lost phone?",
+        "Look for the code in your spam folder. If your address has changed, tell the provincial alliance. To sign a lost device out, sign in elsewhere, and then sign out.",
       ],
-      ["I lost a device that stays signed in", "Sign in elsewhere, and then sign out. That signs the lost device out."],
     ],
   },
   reviewer: {

@@ -13,7 +13,7 @@ export const pauseMessages = defineMessages({
   en: {
     hold: "On hold",
     duplicate: "Duplicate, to be resolved",
-    score: "Paused until a score is confirmed",
+    score: "On hold until a score is confirmed",
     "no-place": "No place left",
     "vote-obstacle": "The vote cannot be opened",
   },

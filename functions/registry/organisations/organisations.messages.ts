@@ -186,7 +186,7 @@ export const organisationMessages = defineMessages({
       line: (name, award, isReturned) => `${name}, ${award}: ${isReturned ? "returned" : "being considered"}`,
       goOn: "A dossier that is being considered goes on. After the last day, its judges are told that the unit has ended.",
       returned: (days) =>
-        `After that day, a returned dossier passes to the unit that takes over, or ends if there is none. That waits at least ${days} working days from today, so a mistaken date can still be cleared. The unit’s officers are emailed at once.`,
+        `After that day, a returned dossier passes to the unit that takes over, or ends if there is none. That waits at least ${withCount(days, "working day")} from today, so a mistaken date can still be cleared. The unit’s officers are emailed at once.`,
       accept: "Record the last day although the unit has dossiers without a result",
     },
     notices: {

@@ -69,9 +69,9 @@ describe("the holder's email", () => {
     expect(await readNotice()).toBeUndefined();
   });
 
-  it("is announced for the next morning if today's has gone, and the desk is offered the reminder", async () => {
+  it("is announced to the desk alone for the next morning if today's has gone, with the offer of a reminder", async () => {
     await nominateAfterTodaysEmail();
-    expect([await readNotice(signedInAs("hoa")), await readNotice()]).toEqual(["11/10/2022", "11/10/2022"]);
+    expect([await readNotice(signedInAs("hoa")), await readNotice()]).toEqual([undefined, "11/10/2022"]);
     expect((await openPage()).text).toContain("hãy gửi thư nhắc");
     expect((await openPage(signedInAs("hoa"))).text).not.toContain("hãy gửi thư nhắc");
     deps.setNow("2022-10-10T23:30:00.000Z");

@@ -199,7 +199,10 @@ export const registryPairs: readonly Pair[] = [
     routes: ["/registry/clusters/{year}/{cluster}/scale"],
     prepare: () => {
       const page = { as: desk, path: "/registry/clusters/2023/tay-nguyen/scale", fields: {} };
-      return { first: { ...page, csv: scaleWith("Doanh thu") }, late: [{ ...page, csv: scaleWith("Việc làm"), says: "Thang điểm vừa được lưu ở nơi khác" }] };
+      return {
+        first: { ...page, csv: scaleWith("Doanh thu") },
+        late: [{ ...page, csv: scaleWith("Việc làm"), says: "Thang điểm vừa được lưu ở nơi khác" }],
+      };
     },
   },
   {

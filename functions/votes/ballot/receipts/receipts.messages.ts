@@ -114,7 +114,8 @@ export const receiptMessages = defineMessages({
     countedNext: (contact) =>
       `Please compare them with what you chose. If any differ, keep the receipt and contact ${contact} immediately. The ballot is still stored and can be recounted.`,
     countedInSecret: "It is part of the published result, but this page does not show its votes.",
-    maybeEmailed: "This round's receipts may have been emailed. To keep the ballots secret, no single ballot is shown.",
+    maybeEmailed:
+      "This round's receipts may be in members' mailboxes. To keep the ballots secret, no single ballot is shown.",
     votes: "This ballot",
     columns: { name: "Nominee", choice: "Counted as", code: "Code" },
     noVote: (why) => `No vote (${why})`,

@@ -38,7 +38,9 @@ it("tells apart two proposals of one unit where an answer grants another award",
 });
 
 it("reports only the name that was not proposed, not the valid ticks beside it", () => {
-  const posted = new URLSearchParams("number=1&date=2022-10-10&issuer=UBND&granted=1&granted=9&award-1=MERIT_PROVINCE");
+  const posted = new URLSearchParams(
+    "number=1/QĐ-UBND&date=2022-10-10&issuer=UBND&granted=1&granted=9&award-1=MERIT_PROVINCE",
+  );
   const { errors } = answerForm("vi", submission, [], "2022-10-10").parse(posted);
   expect(errors).toHaveLength(1);
 });
