@@ -141,7 +141,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Khi khối chưa mở phiên bỏ phiếu và chưa gửi kết quả cuộc họp: mở hồ sơ ở trang ${page.dossiers}, chọn ${button.score.title}, ghi điểm đúng và lý do, bấm ${button.score.send}.
       Người thẩm định khác hoặc người quản trị mở việc đó ở trang ${page.home}, gõ lại điểm và bấm ${button.score.confirm}. Không có người thứ hai thì điểm đổi ngay.
       Trong lúc chờ, khối không bỏ phiếu hay ghi kết quả họp được. Không sửa nữa thì bấm ${button.score.withdraw}.
-      Điểm chấm theo từng tiêu chí của khối thì không sửa được.`,
+      Điểm chấm theo thang điểm của khối thì sửa ở từng tiêu chí; người thứ hai gõ lại tổng điểm.`,
     "Đã đồng ý nhầm, hoặc tờ trình sai": lines`
       Chưa gửi tờ trình thì mở hồ sơ, bấm ${button.reconsider}. Hồ sơ đã được khối chọn thì cần người thứ hai đồng ý mới không khen thưởng được.
       Soạn lại ở trang ${page.submissions}: tờ trình mới thay bản chưa gửi.`,
@@ -238,7 +238,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       Until the bloc opens its vote or sends a meeting’s result, open the dossier at ${page.dossiers} and choose ${button.score.title}. Enter the score and a reason, and press ${button.score.send}.
       Another reviewer or the administrator opens that task at ${page.home}, types the score again and presses ${button.score.confirm}. Without a second person, it changes at once.
       Meanwhile the bloc can neither vote nor record a meeting. To keep the old score, press ${button.score.withdraw}.
-      Points that were given by criterion, on a bloc’s scale, cannot be corrected.`,
+      On a bloc’s scale, correct the criterion’s points; the second person types the total.`,
     "I approved by mistake, or the submission is wrong": lines`
       Until the submission is sent, open the dossier and press ${button.reconsider}. Refusing a bloc’s winner needs a second person.
       Prepare it again at ${page.submissions}. The new one replaces the unsent one.`,

@@ -14,7 +14,7 @@ type Answer = { answer: string; to: string; from: string };
 type Amendment = { decision: string; number: string; reason: string };
 type FreezeEnd = { stage?: string; paper?: string; outcome: string; note: string };
 type GrantorAnswer = { answerCitation: string; name?: string; award?: string };
-type ScoreChange = { formerScore: string; score: string };
+type ScoreChange = { formerScore: string; score: string; changedPoints?: string };
 type Session = { stage: string; session: string; title: string; reason: string };
 type Meeting = { stage: string; meeting: string; meetingHash: string; title: string; reason: string };
 /** The ballots are left out where their count would reveal how someone voted. */

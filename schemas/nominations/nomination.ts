@@ -23,7 +23,7 @@ import { DossierTexts, type ProseField } from "./dossier-texts.ts";
 import { historySummaryFields } from "./event.ts";
 import { FormerName } from "./former-name.ts";
 import { Freeze } from "./freeze.ts";
-import { ScoreSheet } from "./scores.ts";
+import { ProposedScore, ScoreSheet } from "./scores.ts";
 import { SubmitAttempt } from "./submit-attempt.ts";
 import { UnitHead } from "./unit-head.ts";
 
@@ -157,7 +157,7 @@ export const Nomination = z.object({
   /** The score given at appraisal, 0–100; breaks a tie in the flag quota. */
   appraisedScore: Score.optional(),
   /** A correction of that score, while it awaits a second person. Its bloc neither votes nor meets until then. */
-  proposedScore: z.object({ score: Score, reason: NonEmptyString, by: Account, at: Instant }).optional(),
+  proposedScore: ProposedScore.optional(),
   /** The number of consulted offices that raised a concern. */
   against: PositiveInt.optional(),
   /**

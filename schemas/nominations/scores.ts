@@ -1,5 +1,6 @@
 import * as z from "zod";
-import { Instant, Score, Slug } from "../primitives.ts";
+import { Instant, NonEmptyString, Score, Slug } from "../primitives.ts";
+import { Account } from "../registry/registry.ts";
 import { Criterion } from "./scale.ts";
 
 /**
@@ -41,3 +42,12 @@ export type ScoreSheet = z.infer<typeof ScoreSheet>;
 /** The part of a score sheet that a submitted dossier's hash covers. */
 export const SubmittedScores = z.array(ScoreLine.pick({ criterion: true, self: true }));
 export type SubmittedScores = z.infer<typeof SubmittedScores>;
+
+export const ProposedScore = z.object({
+  score: Score,
+  /** On a scale: the new points of the criteria that change, by their ids. `score` is the total with them. */
+  points: z.record(z.string(), Score).optional(),
+  reason: NonEmptyString,
+  by: Account,
+  at: Instant,
+});

@@ -17,7 +17,7 @@ type GivenColumn = Exclude<ScoreColumn, "self">;
 type FormValues = Readonly<Record<string, unknown>>;
 
 /** A field for whole or half points from 0 to `most`. */
-const criterionPointsField = (
+export const criterionPointsField = (
   language: Language,
   options: FieldTexts & {
     readonly error: string;

@@ -80,6 +80,7 @@ function describeResult({ kind, facts }: NominationEvent, language: Language): O
     head === undefined ? undefined : messages.head(head),
     confirmed ? messages.confirmed(formatFactNames(confirmed, language)) : undefined,
     kind === "stage-approved" ? undefined : describeScore(facts, language),
+    facts.changedPoints,
     kind === "submission-issued" || kind === "submission-renumbered" ? formatIssuedPaper(facts, language) : undefined,
   ];
 }

@@ -16,7 +16,17 @@ import { routes } from "#schemas/routes/routes.ts";
 import { loadReadableNomination } from "../../dossier/find-nomination.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import { markBlocPause } from "./bloc-pause.ts";
-import { CorrectScorePage, type CorrectScoreProps, confirmScoreForm, correctScoreForm } from "./correct-score.page.tsx";
+import { CorrectScorePage, type CorrectScoreProps } from "./correct-score.page.tsx";
+import {
+  applyCorrectedScore,
+  changesScore,
+  confirmScoreForm,
+  correctScoreForm,
+  isSameScore,
+  listChangedPoints,
+  readAskedScore,
+  refuseUnchanged,
+} from "./corrected-points.rules.ts";
 import { loadScoreLock, loadSecondScorers, type LockState } from "./load-correction.ts";
 import { scoreCorrectionMessages } from "./score-correction.messages.ts";
 import { findScoreCorrectorSeat, isSecondScorer, type ProposedScore } from "./score-correction.rules.ts";
@@ -57,24 +67,25 @@ async function loadContext(deps: CorrectionDeps, request: Context["request"]): P
 /** The score changes at once only if nobody could confirm it. */
 function correct(deps: CorrectionDeps, context: Context): Promise<Reply> {
   const { request, nomination, lock } = context;
-  const { id, appraisedScore, proposedScore: waiting } = nomination;
+  const { id, proposedScore: waiting } = nomination;
   const { language } = request.pageContext;
 
   return serveForm(request, {
-    form: correctScoreForm(language),
+    form: correctScoreForm(language, nomination),
     show: (correction, status) => show(deps, context, { correction }, status),
-    save: async ({ score, reason }, correction) => {
-      if (waiting?.score === score && waiting.reason === reason) return routes.nomination(id);
-      if (!waiting && score === appraisedScore) {
-        if (!hasChangedSinceShown(context))
-          return { errors: { score: scoreCorrectionMessages[language].errors.unchanged } };
+    save: async (values, correction) => {
+      const { reason } = values;
+      const asked = readAskedScore(nomination, values);
+      if (waiting && isSameScore(waiting, asked) && waiting.reason === reason) return routes.nomination(id);
+      if (!waiting && !changesScore(nomination, asked)) {
+        if (!hasChangedSinceShown(context)) return { errors: refuseUnchanged(language, nomination) };
         const outcome = await findOutcomeSinceShown(deps, context);
         const isRepeat = outcome?.kind === "score-corrected" && outcome.facts["reason"] === reason;
         return answerSettled(request.pageContext, routes.nomination(id), { isRepeat, form: correction });
       }
       if (lock || waiting || hasChangedSinceShown(context)) return show(deps, context, { correction }, 409);
 
-      const proposedScore = { score, reason, by: Account.parse(request.viewer.person), at: deps.clock.now() };
+      const proposedScore = { ...asked, reason, by: Account.parse(request.viewer.person), at: deps.clock.now() };
       const secondPersons = await loadSecondScorers(deps, nomination, proposedScore);
       if (secondPersons.length === 0) return applyScore(deps, context, proposedScore);
 
@@ -90,11 +101,13 @@ function confirm(deps: CorrectionDeps, context: Context): Promise<Reply> {
   const { language } = request.pageContext;
 
   return serveForm(request, {
-    form: confirmScoreForm(language),
+    form: confirmScoreForm(language, nomination),
     show: (confirmation, status) => show(deps, context, { confirmation }, status),
     save: async ({ score }) => {
       if (!proposedScore && score === appraisedScore) return routes.nomination(id);
-      if (!proposedScore || lock) return show(deps, context, {}, 409);
+      // A total does not show that the points behind it are still those that she read.
+      const isOutdated = proposedScore?.points !== undefined && (await findOutcomeSinceShown(deps, context));
+      if (!proposedScore || lock || isOutdated) return show(deps, context, {}, 409);
 
       const { mayConfirm } = await loadConfirmers(deps, context, proposedScore);
       if (!mayConfirm) return show(deps, context, {}, 403);
@@ -137,12 +150,17 @@ async function loadConfirmers(deps: CorrectionDeps, { request, nomination }: Con
 function applyScore(deps: CorrectionDeps, context: Context, correction: ProposedScore): Promise<Reply> {
   const { proposedScore: _proposedScore, ...nomination } = context.nomination;
   const facts = { ...toFacts(nomination, correction), reason: correction.reason };
-  const after = { ...nomination, appraisedScore: correction.score };
+  const after = { ...nomination, ...applyCorrectedScore(nomination, correction) };
   return saveStep(deps, context, after, { kind: "score-corrected", facts });
 }
 
-function toFacts({ appraisedScore }: Nomination, { score }: ProposedScore) {
-  return { formerScore: String(appraisedScore), score: String(score) };
+function toFacts(nomination: Nomination, correction: ProposedScore) {
+  const changes = listChangedPoints(nomination, correction, "vi").map(({ label, value }) => `${label}: ${value}`);
+  return {
+    formerScore: String(nomination.appraisedScore),
+    score: String(correction.score),
+    ...(changes.length > 0 && { changedPoints: changes.join("; ") }),
+  };
 }
 
 async function saveStep(

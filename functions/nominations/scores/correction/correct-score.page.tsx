@@ -4,33 +4,17 @@ import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { field } from "#functions/platform/forms/field.rules.ts";
 import { FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
-import { defineForm, type StateOf } from "#functions/platform/forms/form.rules.ts";
+import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { formatFigure } from "#functions/platform/pure/number-input.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { dossierMessages } from "../../dossier/dossier.messages.ts";
-import { appraisedScoreField } from "../appraised-score.rules.ts";
+import { confirmScoreForm, correctScoreForm, listChangedPoints, toRecordedInput } from "./corrected-points.rules.ts";
 import { scoreCorrectionMessages } from "./score-correction.messages.ts";
 import type { ScoreLock } from "./score-correction.rules.ts";
-
-export function correctScoreForm(language: Language) {
-  const { score, scoreHint, reason, reasonHint } = scoreCorrectionMessages[language];
-  return defineForm(language, {
-    score: appraisedScoreField(language, { label: score, hint: scoreHint }),
-    reason: field.prose({ label: reason, hint: reasonHint, minChars: 5, maxChars: 500, rows: 3 }),
-  });
-}
-
-/** It starts empty, so that no score is confirmed unread. */
-export function confirmScoreForm(language: Language) {
-  const { score, confirmHint } = scoreCorrectionMessages[language];
-  return defineForm(language, { score: appraisedScoreField(language, { label: score, hint: confirmHint }) });
-}
 
 type Confirmers = { readonly names: readonly string[]; readonly mayConfirm: boolean };
 
@@ -73,7 +57,8 @@ export function CorrectScorePage(props: CorrectScoreProps) {
   );
 }
 
-function ScoreFacts({ nomination: { appraisedScore, proposedScore } }: CorrectScoreProps) {
+function ScoreFacts({ nomination }: CorrectScoreProps) {
+  const { appraisedScore, proposedScore } = nomination;
   const { language } = usePageContext();
   const messages = scoreCorrectionMessages[language];
   if (appraisedScore === undefined) return null;
@@ -81,6 +66,7 @@ function ScoreFacts({ nomination: { appraisedScore, proposedScore } }: CorrectSc
   const proposalRows = proposedScore
     ? [
         { label: messages.proposed, value: formatFigure(proposedScore.score, language) },
+        ...listChangedPoints(nomination, proposedScore, language),
         { label: messages.reason, value: <span class="as-typed">{proposedScore.reason}</span> },
         { label: messages.by, value: `${proposedScore.by.name}, ${formatDateTime(proposedScore.at, language)}` },
       ]
@@ -94,7 +80,9 @@ function CorrectionForm({ nomination, correction }: CorrectScoreProps) {
   const { language } = usePageContext();
   return (
     <ConfirmStep {...toStep(nomination, "correct")} submitLabel={scoreCorrectionMessages[language].send}>
-      <FormFields form={correction ?? correctScoreForm(language).blank()} />
+      <FormFields
+        form={correction ?? correctScoreForm(language, nomination).blank(toRecordedInput(language, nomination))}
+      />
     </ConfirmStep>
   );
 }
@@ -109,7 +97,7 @@ function WaitingCorrection(props: CorrectScoreProps & { readonly confirmers: Con
       <p>{confirmers.names.length > 0 ? messages.asked(confirmers.names.join(", ")) : messages.alone}</p>
       {confirmers.mayConfirm && !lock && (
         <ConfirmStep {...toStep(nomination, "confirm")} submitLabel={messages.confirm}>
-          <FormFields form={confirmation ?? confirmScoreForm(language).blank()} />
+          <FormFields form={confirmation ?? confirmScoreForm(language, nomination).blank()} />
         </ConfirmStep>
       )}
       <ConfirmStep {...toStep(nomination, "withdraw")} submitLabel={messages.withdraw} kind="secondary" />

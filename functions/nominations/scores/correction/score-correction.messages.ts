@@ -9,6 +9,9 @@ export const scoreCorrectionMessages = defineMessages({
     by: "Người đề nghị",
     score: "Điểm đúng",
     scoreHint: "Từ 0 đến 100, có thể lẻ nửa điểm, ví dụ: 96,5.",
+    criterion: (name: string, most: number) => `${name} (tối đa ${most} điểm)`,
+    change: (former: string, points: string) => `từ ${former} thành ${points} điểm`,
+    total: "Tổng điểm đúng",
     reason: "Lý do sửa",
     reasonHint: "Lý do được ghi vào lịch sử hồ sơ; đơn vị cũng đọc được.",
     send: "Sửa điểm",
@@ -25,11 +28,11 @@ export const scoreCorrectionMessages = defineMessages({
       "Khối mở phiên bỏ phiếu hoặc ghi kết quả cuộc họp được ngay khi Liên minh tỉnh xác nhận hoặc rút đề nghị sửa điểm.",
     errors: {
       unchanged: "Điểm này trùng với điểm đang ghi",
+      unchangedPoints: "Chưa có tiêu chí nào khác với điểm đang ghi",
       differs: "Điểm này khác điểm được đề nghị. Nếu đề nghị sai, xin rút đề nghị rồi sửa lại",
     },
     locks: {
       "not-waiting": "Chỉ sửa được điểm của hồ sơ đã thẩm định và đang chờ khối thi đua bình xét.",
-      scale: "Điểm này là tổng các tiêu chí theo thang điểm của khối, nên không sửa được ở đây.",
       vote: "Khối đã mở phiên bỏ phiếu về hồ sơ này, nên không sửa được điểm nữa.",
       meeting: "Khối đã gửi kết quả cuộc họp về hồ sơ này, nên không sửa được điểm nữa.",
     },
@@ -42,6 +45,9 @@ export const scoreCorrectionMessages = defineMessages({
     by: "Proposed by",
     score: "Correct score",
     scoreHint: "From 0 to 100, in whole or half points, for example 96.5.",
+    criterion: (name, most) => `${name} (at most ${most} points)`,
+    change: (former, points) => `from ${former} to ${points} points`,
+    total: "Correct total",
     reason: "Reason",
     reasonHint: "It enters the dossier’s history, which the unit can read too.",
     send: "Correct the score",
@@ -58,12 +64,12 @@ export const scoreCorrectionMessages = defineMessages({
       "The bloc can open its vote or record a meeting as soon as the province’s alliance confirms or withdraws the correction.",
     errors: {
       unchanged: "This is the score that is already recorded",
+      unchangedPoints: "Every criterion has the points that are already recorded",
       differs:
         "This differs from the proposed score. If the proposal is wrong, withdraw it and correct the score again",
     },
     locks: {
       "not-waiting": "A score can be corrected only while an appraised dossier waits for its bloc.",
-      scale: "This score is the total of the criteria on the bloc’s scale, so it cannot be corrected here.",
       vote: "The bloc has opened a vote on this dossier, so its score can no longer be corrected.",
       meeting: "The bloc has sent a meeting’s result on this dossier, so its score can no longer be corrected.",
     },

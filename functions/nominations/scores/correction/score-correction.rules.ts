@@ -11,7 +11,7 @@ import type { Session } from "#schemas/votes/session.ts";
 export type ProposedScore = NonNullable<Nomination["proposedScore"]>;
 
 /** Why a score cannot be corrected. */
-export type ScoreLock = "not-waiting" | "scale" | "vote" | "meeting";
+export type ScoreLock = "not-waiting" | "vote" | "meeting";
 
 /** A bloc's votes and sent meeting records in a season. */
 export type BlocHistory = {
@@ -24,7 +24,7 @@ export function findScoreLock(
   nomination: ListedNomination,
   { sessions, meetings }: BlocHistory = { sessions: [], meetings: [] },
 ): ScoreLock | undefined {
-  const { id, appraisedScore, scoreSheet, blocMeeting, wait, eventKinds = [] } = nomination;
+  const { id, appraisedScore, blocMeeting, wait, eventKinds = [] } = nomination;
   if (!isProvincial(nomination) || appraisedScore === undefined) return "not-waiting";
   const isListed = ({ nominationId }: { readonly nominationId: string }) => nominationId === id;
 
@@ -35,8 +35,7 @@ export function findScoreLock(
   const wasInMeeting = blocMeeting !== undefined || wait?.returnedMeetingId !== undefined;
   if (wasInMeeting || meetings.some(({ entries }) => entries.some(isListed))) return "meeting";
 
-  if (!awaitsVote(nomination)) return "not-waiting";
-  return scoreSheet ? "scale" : undefined;
+  return awaitsVote(nomination) ? undefined : "not-waiting";
 }
 
 /** The writer of a dossier may not appraise it, so she may not change its score either. */

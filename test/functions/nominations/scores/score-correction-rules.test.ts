@@ -27,7 +27,7 @@ it.each([
   ["without a score", { appraisedScore: undefined }, "not-waiting"],
   ["that was returned", { state: "returned" }, "not-waiting"],
   ["that has passed its vote", { current: 1 }, "not-waiting"],
-  ["that was scored on a scale", { scoreSheet: { lines: [] } }, "scale"],
+  ["that was scored on a scale", { scoreSheet: { lines: [] } }, undefined],
   ["that a vote left undecided", { eventKinds: ["undecided"] }, "vote"],
   ["in a meeting's record", { blocMeeting: { id: anId("m", 1) } }, "meeting"],
 ])("finds the lock of a dossier %s", (_case, changes, lock) => {
