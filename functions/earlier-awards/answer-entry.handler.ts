@@ -1,48 +1,32 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { refreshUnitConcerns } from "#functions/nominations/concerns/refresh-concerns.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
 import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
-import { Forbidden, InvalidInput, StaleWrite } from "#functions/platform/pure/errors.ts";
-import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
+import { Forbidden, InvalidInput } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
-import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
-import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
-import { listScanPages, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
-import type { Person, PersonRole, Seat } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
-import { toLocalDate } from "#schemas/values/dates.ts";
 import { confirmOthersOfAnswer } from "./confirm-together.ts";
-import {
-  isNewNumberTaken,
-  isPartlyConfirmed,
-  prepareCorrection,
-  spreadCorrectedNumber,
-} from "./correction/confirm-correction.ts";
-import { earlierAwardWork } from "./earlier-award-work.rules.ts";
+import { isPartlyConfirmed } from "./correction/confirm-correction.ts";
+import { finishCorrection } from "./correction/finish-renumbering.ts";
+import { type LinkedCorrections, loadLinkedCorrections, renumberTogether } from "./correction/linked-corrections.ts";
 import {
   type EntryAction,
   findConfirmerSeat,
-  findEntrySeat,
-  findOverseerSeat,
   listEntryActions,
   type PaperLine,
   selectConfirmable,
-  summariseEntry,
-  type UnitScope,
 } from "./earlier-award.rules.ts";
-import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage, type EntryPageProps } from "./entry.page.tsx";
-import { findRecordedDuplicate, loadEntry, markIfInRegistryFile } from "./load-entries.ts";
-import { findNextInLine, findRowInOtherPart, loadPaperLines } from "./paper-lines.ts";
+import { loadEntry } from "./load-entries.ts";
+import { findRowInOtherPart, loadPaperLines } from "./paper-lines.ts";
+import { type HandledEntry, isDuplicate, type Move, moves, recordMove } from "./record-move.ts";
 import { markVoidedGrant } from "./void-grant.ts";
 
 const dependencies = [
@@ -59,20 +43,9 @@ const dependencies = [
 type AnswerDeps = DepsFrom<typeof dependencies>;
 type AnswerRequest = SignedInRequest<{ id: string }>;
 
-const moves = [
-  { action: "send", state: "waiting", recordedAs: "sent" },
-  { action: "confirm", state: "confirmed", recordedAs: "answered" },
-  { action: "refuse", state: "refused", recordedAs: "answered" },
-  { action: "withdraw", state: "withdrawn", recordedAs: "withdrawn" },
-] as const;
-type Move = (typeof moves)[number];
-
 /** An entry as one viewer sees it, with what she may do. */
-type ViewedEntry = {
-  readonly entry: EarlierAward;
-  readonly scope: UnitScope;
-  readonly viewer: Judge;
-  readonly seat: PersonRole;
+type ViewedEntry = HandledEntry & {
+  readonly linked: LinkedCorrections | undefined;
   readonly actions: readonly EntryAction[];
   readonly lines: readonly PaperLine[];
 };
@@ -90,7 +63,12 @@ export function answerEntry(deps: AnswerDeps, request: AnswerRequest): Promise<R
     // The confirmation's checkbox carries the action, so an unticked form posts none.
     if (!form.has("action") && viewed.actions.includes("confirm")) {
       const confirmable = selectConfirmable(viewed.entry, viewed.lines);
-      const confirmation = confirmForm(pageContext.language, viewed.entry, confirmable.length).parse(form);
+      const confirmation = confirmForm(
+        pageContext.language,
+        viewed.entry,
+        confirmable.length,
+        viewed.linked?.others,
+      ).parse(form);
       return showAgain(request, viewed, { confirmation }, 422);
     }
 
@@ -105,7 +83,8 @@ async function loadViewedEntry(deps: AnswerDeps, request: AnswerRequest): Promis
   const { entry, seat, ...scope } = await loadEntry(deps, viewer, request.params.id);
   const actions = listEntryActions(viewer, scope, entry);
   const lines = await loadPaperLines(deps, viewer, scope, entry);
-  return { entry, scope, viewer, seat, actions, lines };
+  const linked = actions.length > 0 ? await loadLinkedCorrections(deps, entry) : undefined;
+  return { entry, scope, viewer, seat, actions, lines, linked };
 }
 
 async function removeScanPage(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry): Promise<Reply> {
@@ -129,28 +108,53 @@ async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: Viewed
   if (entry.state === move.state) return answerMoveAlreadyMade(deps, request, viewed, move);
   if (!actions.includes(move.action)) return refuseLateMove(request, entry);
 
-  if (move.action === "send") {
-    const refusal = await refuseIncompleteScan(deps, request, viewed);
-    if (refusal) return refusal;
-  }
-  if (move.action === "confirm") {
-    if (await isNewNumberTaken(deps, entry)) return showAgain(request, viewed, { problem: "numberTaken" });
-    // This entry's page offers to confirm the rest, so it is confirmed last.
-    const hasMoreToConfirm =
-      (await includesOtherLines(deps, request, entry)) && !(await confirmOthersOfAnswer(deps, viewer, entry));
-    if (hasMoreToConfirm) return seeOther(`${routes.earlierAward(entry.id)}?said=more`);
-    if (await isDuplicate(deps, entry)) return showAgain(request, viewed, { problem: "duplicate" });
-  } else if (await mustBeConfirmed(deps, entry)) {
-    return showAgain(request, viewed, { problem: "partlyConfirmed" });
-  }
+  if (move.action === "confirm") return confirmEntry(deps, request, viewed, move);
+
+  const refusal = move.action === "send" && (await refuseIncompleteScan(deps, request, viewed));
+  if (refusal) return refusal;
+  if (await mustBeConfirmed(deps, entry)) return showAgain(request, viewed, { problem: "partlyConfirmed" });
 
   const needsReason = move.action === "refuse" || entry.state === "confirmed";
   const posted = needsReason ? reasonForm(request.pageContext.language).parse(request.form) : undefined;
   if (posted && !posted.values) return showAgain(request, viewed, { form: posted }, posted.status);
 
   await recordMove(deps, viewed, move, posted?.values);
-  const next = move.action === "confirm" ? await findRowInOtherPart(deps, viewer, entry) : undefined;
+  return seeOther(routes.earlierAward(entry.id));
+}
+
+async function confirmEntry(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry, move: Move): Promise<Reply> {
+  const { entry, viewer, linked } = viewed;
+  if (linked?.blocker) return showAgain(request, viewed, { problem: "numberTaken" });
+  if (linked && linked.others.length > 0) return confirmLinked(deps, request, viewed, linked);
+
+  // This entry's page offers to confirm the rest, so it is confirmed last.
+  const hasMoreToConfirm =
+    (await includesOtherLines(deps, request, entry)) && !(await confirmOthersOfAnswer(deps, viewer, entry));
+  if (hasMoreToConfirm) return seeOther(`${routes.earlierAward(entry.id)}?said=more`);
+  if (await isDuplicate(deps, entry)) return showAgain(request, viewed, { problem: "duplicate" });
+
+  await recordMove(deps, viewed, move);
+  const next = await findRowInOtherPart(deps, viewer, entry);
   return seeOther(next ? `${routes.earlierAward(next.id)}?said=more` : routes.earlierAward(entry.id));
+}
+
+/** Confirms the corrections of decisions that pass numbers to each other. The sweep finishes the lines that are left. */
+async function confirmLinked(
+  deps: AnswerDeps,
+  request: AnswerRequest,
+  viewed: ViewedEntry,
+  linked: LinkedCorrections,
+): Promise<Reply> {
+  const { entry, viewer } = viewed;
+  const confirmation = confirmForm(request.pageContext.language, entry, 0, linked.others).parse(request.form);
+  if (!confirmation.values) return showAgain(request, viewed, { confirmation }, 422);
+
+  const problem = await renumberTogether(deps, viewer, linked);
+  if (problem) return showAgain(request, viewed, { problem });
+
+  for (const id of [...linked.others, linked.own].map((correction) => correction.entry.id))
+    if (!(await finishCorrection(deps, viewer, id))) return seeOther(`${routes.earlierAward(id)}?said=more`);
+  return seeOther(routes.earlierAward(entry.id));
 }
 
 /** A repeat succeeds, unless the recorded act has a reason that is another person's or another text. */
@@ -202,73 +206,19 @@ async function mustBeConfirmed(deps: AnswerDeps, entry: EarlierAward): Promise<b
   return (await isPartlyConfirmed(deps, entry)) && !(await isDuplicate(deps, entry));
 }
 
-async function isDuplicate(deps: AnswerDeps, entry: EarlierAward): Promise<boolean> {
-  return (await findRecordedDuplicate(deps, entry)) !== undefined;
-}
-
-async function recordMove(
-  deps: AnswerDeps,
-  { entry, scope, viewer, seat }: ViewedEntry,
-  { action, state, recordedAs }: Move,
-  explanation: { readonly reason: string } | undefined,
-): Promise<void> {
-  const act = { by: viewer.person, at: deps.clock.now(), ...explanation };
-  const mark = action === "confirm" && (await markIfInRegistryFile(deps, entry));
-  const moved = { ...entry, ...mark, state, [recordedAs]: act };
-  const actor = actorFromSeat(findOverseerSeat(viewer, scope, entry) ?? seat);
-  const correction = await prepareCorrection(deps, moved, actor);
-  const next = { ...(correction?.entry ?? moved), state };
-
-  const recipients = await (action === "send" ? listConfirmers(deps, scope, next) : listAuthors(deps, scope, next));
-  const mails = recipients
-    .filter(({ id }) => id !== viewer.person.id)
-    .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
-
-  await deps.earlierAwards.save(next, {
-    actor,
-    correction: correction?.effects,
-    facts: { name: summariseEntry(next, scope.unit), organisation: entry.organisationId, ...explanation },
-    mails,
-    nextInLine: correction?.nextInLine ?? (await findNextInLine(deps, entry)),
-    precondition: async () => {
-      if (action === "confirm" && (await isDuplicate(deps, entry)))
-        throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
-    },
-  });
-
-  await markVoidedGrant(deps, next);
-  await spreadCorrectedNumber(deps, next);
-  await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
-  if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
-}
-
 function showAgain(
   { pageContext }: AnswerRequest,
-  { entry, scope, actions, lines }: ViewedEntry,
+  { entry, scope, actions, lines, linked }: ViewedEntry,
   feedback: Partial<Pick<EntryPageProps, "confirmation" | "form" | "problem" | "uploadStatus">>,
   status = 409,
 ): Promise<Reply> {
   const form = reasonForm(pageContext.language).blank();
-  return htmlReply(pageContext, EntryPage, { entry, unit: scope.unit, actions, lines, form, ...feedback }, status);
-}
-
-async function listConfirmers(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {
-  const [work] = earlierAwardWork({ ...scope, entry }, deps.clock.now());
-  return work ? (await loadAsked(deps, work)).responsible.map(({ person }) => person) : [];
-}
-
-/** Loads the people who entered and sent an entry. If they have left, their successors hear that it is lost. */
-async function listAuthors(deps: AnswerDeps, scope: UnitScope, entry: EarlierAward): Promise<Person[]> {
-  const { entered, sent = entered, source, corrects, listed } = entry;
-  const mayOpen = (viewer: Viewer) => findEntrySeat(viewer, scope) !== undefined;
-  const authors = await loadPeopleWho(deps, [entered.by.id, sent.by.id], mayOpen);
-  if (authors.length > 0 || !isVoided(entry)) return authors;
-  // The office records a grantor's answer, its corrections and its old register. A unit declares its own awards.
-  const seat: Seat =
-    (source ?? corrects ?? listed) && scope.allianceId !== undefined
-      ? { role: "reviewer", organisationId: scope.allianceId }
-      : { role: "officer", organisationId: scope.unit.id };
-  return (await deps.registry.listSeatHolders(seat, toLocalDate(deps.clock.now()))).map(({ person }) => person);
+  return htmlReply(
+    pageContext,
+    EntryPage,
+    { entry, unit: scope.unit, actions, lines, linked, form, ...feedback },
+    status,
+  );
 }
 
 export const handler = page({

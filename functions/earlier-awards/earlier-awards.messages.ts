@@ -1,3 +1,4 @@
+import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
@@ -91,8 +92,8 @@ export const earlierAwardMessages = defineMessages({
     reason: "Lý do",
     again: "Sửa và khai báo lại",
     another: "Khai báo năm khác cho tập thể, cá nhân này",
-    numberTaken:
-      "Số mới đang được dùng cho một quyết định khác trong cùng năm, nên chưa xác nhận được. Xin đính chính quyết định đó trước, hoặc không xác nhận đính chính này",
+    numberTaken: "Số mới đang được dùng cho một quyết định khác trong cùng năm, nên chưa xác nhận được",
+    otherConfirmer: renumberingMessages.vi.problems.otherConfirmer,
     partlyConfirmed:
       "Quyết định đã mang số mới, nên cần xác nhận nốt các tên còn lại. Nếu số mới sai, xin đính chính lại sau đó",
     duplicate: "Liên minh đã ghi nhận khen thưởng này nên không xác nhận thêm được",
@@ -186,8 +187,8 @@ export const earlierAwardMessages = defineMessages({
     reason: "Reason",
     again: "Correct and enter again",
     another: "Enter another year for this awardee",
-    numberTaken:
-      "Another decision of that year now has the new number. Correct that one first, or refuse this correction",
+    numberTaken: "Another decision of that year has the new number, so nothing was confirmed",
+    otherConfirmer: renumberingMessages.en.problems.otherConfirmer,
     partlyConfirmed:
       "The decision already has the new number, so its other names must be confirmed too. If that number is wrong, correct it again afterwards",
     duplicate: "This award is already on record, so it cannot be confirmed again",

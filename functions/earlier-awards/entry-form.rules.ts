@@ -1,4 +1,8 @@
 import { decisionNumberPattern } from "#functions/nominations/eligibility/declared-awards.rules.ts";
+import {
+  linkedField,
+  type WaitingRenumbering,
+} from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
 import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
@@ -141,11 +145,17 @@ export const reasonForm = (language: Language) =>
   });
 
 /** `grantedCount` is how many awards of the entry's decision or list the viewer may confirm. */
-export const confirmForm = (language: Language, entry: EarlierAward, grantedCount = 0) =>
+export const confirmForm = (
+  language: Language,
+  entry: EarlierAward,
+  grantedCount = 0,
+  linked?: readonly WaitingRenumbering[],
+) =>
   defineForm(language, {
     together: field.when(
       grantedCount > 1,
       field.checkbox({ label: earlierAwardMessages[language].together(grantedCount) }),
     ),
+    linked: linkedField(language, linked),
     action: field.consent({ label: getEntryMessages(language, entry).compared, value: "confirm" }),
   });

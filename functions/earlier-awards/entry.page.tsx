@@ -1,16 +1,13 @@
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
-import { wasSentBefore } from "#functions/nominations/documents/pages/batches.rules.ts";
 import { PendingUploads } from "#functions/nominations/documents/pending/pending-uploads.page.tsx";
-import { describeFileRefusal } from "#functions/nominations/documents/refusals.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import {
   FormerNameList,
   type ListedFormerName,
   OpenNamesNotice,
 } from "#functions/nominations/former-names/former-names.page.tsx";
-import { FileList, FileRow } from "#functions/platform/components/documents/file-list.tsx";
 import { Button, type ButtonKind } from "#functions/platform/components/forms/button.tsx";
-import { type PresignedUploadForm, UploadForm } from "#functions/platform/components/forms/upload-form.tsx";
+import type { PresignedUploadForm } from "#functions/platform/components/forms/upload-form.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -21,10 +18,13 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { correctionMessages } from "./correction/correction.messages.ts";
+import type { LinkedDecisions } from "./correction/correction.rules.ts";
+import { LinkedCorrectionsNotice } from "./correction/linked-corrections.page.tsx";
 import { type EntryAction, type PaperLine, selectConfirmable } from "./earlier-award.rules.ts";
 import { earlierAwardMessages } from "./earlier-awards.messages.ts";
 import { confirmForm, getEntryMessages } from "./entry-form.rules.ts";
 import { LineList } from "./entry-lists.page.tsx";
+import { EntryScan } from "./entry-scan.page.tsx";
 import { EntrySummary } from "./entry-summary.page.tsx";
 import { oldRegisterMessages } from "./old-register/old-register.messages.ts";
 
@@ -37,6 +37,8 @@ export type EntryPageProps = {
   /** Set if the viewer may correct the line of the paper that it was recorded from. */
   readonly correctionPath?: string | undefined;
   readonly formerNames?: readonly ListedFormerName[];
+  /** Set while it asks for another number of its decision. */
+  readonly linked?: LinkedDecisions | undefined;
   readonly hasMoreToConfirm?: boolean;
   /** The viewer manages the province whose old register it may be from. */
   readonly mayOpenList?: boolean;
@@ -46,7 +48,7 @@ export type EntryPageProps = {
   readonly confirmation?: FormState;
   readonly upload?: PresignedUploadForm | undefined;
   readonly uploadStatus?: UploadStatus;
-  readonly problem?: "duplicate" | "noScan" | "numberTaken" | "partlyConfirmed" | undefined;
+  readonly problem?: "duplicate" | "noScan" | "numberTaken" | "otherConfirmer" | "partlyConfirmed" | undefined;
 };
 
 /** Renders an entered award: its facts, its scan, who handled it, and the viewer's actions. */
@@ -75,7 +77,7 @@ export function EntryPage(props: EntryPageProps) {
       <EntrySummary entry={entry} unit={unit} />
       <RegisterRemark {...props} />
       <FormerNameList names={formerNames} />
-      <Scan {...props} />
+      <EntryScan entry={entry} form={form} upload={upload} />
       {corrects && isOpenEntry(entry) && lines.length > 0 && (
         <>
           <p>{correcting.alsoFor}</p>
@@ -87,6 +89,7 @@ export function EntryPage(props: EntryPageProps) {
           <a href={props.correctionPath}>{correcting.start}</a>
         </p>
       )}
+      <LinkedCorrectionsNotice linked={props.linked} mayOpenPapers={!props.actions.includes("confirm")} />
       <Actions {...props} />
       <OnwardLinks {...props} />
     </Layout>
@@ -147,73 +150,6 @@ function LinesLeft({ entry, lines }: EntryPageProps) {
   );
 }
 
-const scanTypes = ".pdf,.jpg,.jpeg,.png,application/pdf,image/jpeg,image/png";
-
-function Scan({ entry, form, upload }: EntryPageProps) {
-  const { language } = usePageContext();
-  const messages = earlierAwardMessages[language];
-  const pages = listScanPages(entry);
-  if (pages.length === 0 && !upload) return null;
-
-  return (
-    <section aria-labelledby="scan">
-      <h2 id="scan">{messages.scan}</h2>
-      {upload && <RefusedFile files={entry.files} />}
-      {pages.length > 0 && (
-        <FileList>
-          {pages.map(({ id, name, size, pages: count }) => (
-            <FileRow
-              name={name}
-              isReplaceable={upload !== undefined}
-              href={routes.earlierAwardFile(entry.id, id)}
-              bytes={size}
-              pages={count ?? undefined}
-            >
-              {upload && (
-                <Form form={form}>
-                  <Button kind="secondary" name="remove" value={id}>
-                    {messages.removePage}
-                  </Button>
-                </Form>
-              )}
-            </FileRow>
-          ))}
-        </FileList>
-      )}
-      {upload && (
-        <>
-          <p class="hint">{messages.scanHint}</p>
-          <UploadForm
-            name="scan"
-            label={messages.scan}
-            accept={scanTypes}
-            form={upload}
-            submitLabel={messages.upload}
-          />
-        </>
-      )}
-    </section>
-  );
-}
-
-/** A refusal stays until its sender has sent another file since. */
-function RefusedFile({ files }: Pick<EarlierAward, "files">) {
-  const { language } = usePageContext();
-  const refused = files.findLast((file) => file.state === "refused");
-  if (!refused) return null;
-
-  const laterFiles = files.slice(files.lastIndexOf(refused) + 1);
-  if (laterFiles.some((file) => !wasSentBefore(file, refused.receivedAt))) return null;
-
-  const messages = earlierAwardMessages[language];
-  const { why, next } = describeFileRefusal(refused.reason, language, refused.details);
-  return (
-    <Notice kind="problem" title={messages.refusedFile(refused.name)}>
-      <p>{refused.reason === "not-a-scan" ? messages.notAScan : `${why} ${next}`}</p>
-    </Notice>
-  );
-}
-
 function Actions(props: EntryPageProps) {
   const { language } = usePageContext();
   const { entry, actions, form } = props;
@@ -237,7 +173,7 @@ function Actions(props: EntryPageProps) {
     <>
       {actions.includes("send") && listScanPages(entry).length > 0 && renderForm("send", "primary")}
       {entry.state === "waiting" && <p>{actions.includes("confirm") ? messages.confirmHint : messages.waitingNext}</p>}
-      {actions.includes("confirm") && <Confirmation {...props} />}
+      {actions.includes("confirm") && !props.linked?.blocker && <Confirmation {...props} />}
       {actions.includes("refuse") && (
         <details open={hasErrors}>
           <summary>{labels.refuse}</summary>
@@ -256,12 +192,12 @@ function Actions(props: EntryPageProps) {
   );
 }
 
-function Confirmation({ entry, lines, confirmation }: EntryPageProps) {
+function Confirmation({ entry, lines, linked, confirmation }: EntryPageProps) {
   const { language } = usePageContext();
   const messages = getEntryMessages(language, entry);
   const together = selectConfirmable(entry, lines);
   const forOthers = entry.corrects ? [] : lines.filter(({ mayConfirm }) => !mayConfirm);
-  const form = confirmation ?? confirmForm(language, entry, together.length).blank({ together: "yes" });
+  const form = confirmation ?? confirmForm(language, entry, together.length, linked?.others).blank({ together: "yes" });
 
   return (
     <Form form={form}>

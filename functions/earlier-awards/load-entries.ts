@@ -110,9 +110,26 @@ async function compareWithHistory(deps: EntryDeps, entry: EarlierAward, others: 
   // One row of a file stands for one grant, and the history omits the entry that the row already stands for.
   const omitted = fileRow ? await listEntriesInRegistryFile(deps, entry.organisationId) : [];
   const entered = [...others.filter(isOpenEntry), ...omitted].map(toPastAward);
-  const records = [...history.awards, ...entered].filter((past) => past !== fileRow && !isVersionOf(entry, past));
+  const unrelatedIds = await listLinesOfOtherDecisions(deps, entry);
+  const records = [...history.awards, ...entered].filter(
+    (past) => past !== fileRow && !isVersionOf(entry, past) && !unrelatedIds.includes(past.entry?.id ?? ""),
+  );
 
   return { fileRow, duplicate: await findDuplicate(deps, entry, history, records) };
+}
+
+/** Two of an alliance's own decisions are two papers, although their lines cite one number while the two are swapped. */
+async function listLinesOfOtherDecisions(
+  deps: EntryDeps,
+  { corrects, organisationId }: EarlierAward,
+): Promise<string[]> {
+  if (corrects?.award !== "COMMENDATION" || !corrects.before.paper) return [];
+
+  const entries = await listUnitEntries(deps, organisationId);
+  return entries.flatMap((other) => {
+    const submissionId = (other.source ?? other.corrects)?.submissionId;
+    return submissionId === undefined || submissionId === corrects.submissionId ? [] : other.id;
+  });
 }
 
 /** A registry file may have listed a grant before its paper was recorded. That row is public, and cannot change. */

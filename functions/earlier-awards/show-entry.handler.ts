@@ -11,6 +11,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findCorrectionPath } from "./correction/enter-correction.ts";
 import { loadFormerNames } from "./correction/former-names.ts";
+import { loadLinkedCorrections } from "./correction/linked-corrections.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
@@ -49,6 +50,7 @@ export async function showEntry(
     correctionPath: await findCorrectionPath(deps, judge, scope, entry),
     formerNames: await loadFormerNames(deps, entry, actions),
     lines: await loadPaperLines(deps, judge, scope, entry),
+    linked: actions.length > 0 ? await loadLinkedCorrections(deps, entry) : undefined,
     mayOpenList: findAllianceManagerSeat(viewer, scope.allianceId) !== undefined,
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
     form: reasonForm(pageContext.language).blank(),

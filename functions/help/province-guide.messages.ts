@@ -155,6 +155,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
     "Ghi sai khen thưởng đã được tặng": lines`
       Sai tên, hình thức, số hay ngày của văn bản trả lời hoặc quyết định giấy khen, sai danh xưng, chức vụ hay thành tích trên giấy khen, hoặc được khen mà ghi là không: mở văn bản ở trang ${page.submissions}, chọn ${button.answer.correct}, sửa rồi bấm ${button.entry.send}. Số và ngày chỉ cần sửa một lần cho cả văn bản. Người thứ hai xác nhận. Sau đó in lại được giấy khen; văn bản đã ký vẫn như cũ.
       Nhập sai số hay ngày của tờ trình: mở tờ trình, chọn ${button.renumber}. Người thứ hai xác nhận.
+      Hai văn bản bị nhập lẫn số của nhau: đính chính từng văn bản. Người thứ hai xác nhận cả hai cùng lúc.
       Sai ký hiệu thì sửa như sai số, và ghi cả ký hiệu: 03/QĐ-LM. Tệp PDF của hệ thống đã được ký số thì giữ ký hiệu đã in.
       Không được khen mà ghi là được khen: mở dòng đó ở trang ${page.awards}, chọn ${button.entry.withdraw}.`,
   },
@@ -252,6 +253,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
     "A granted award was recorded wrongly": lines`
       For a wrong name or award, a certificate’s wrong form of address, position or merit, a wrong number or date of an answer or a commendation, or a winner recorded as refused, open the paper at ${page.submissions}, choose ${button.answer.correct} and then ${button.entry.send}. One correction changes a number or date for the whole paper. A second person confirms. The certificate can then be printed again; signed papers stay as they were.
       For a submission’s mistyped number or date, open it and choose ${button.renumber}. A second person confirms.
+      If two papers were filed under each other’s numbers, correct each. The second person confirms both together.
       Correct a wrong code like a wrong number, and type both: 03/QĐ-LM. A generated PDF that was signed digitally keeps the code that it prints.
       If somebody was recorded as a winner by mistake, open that line at ${page.awards} and choose ${button.entry.withdraw}.`,
   },

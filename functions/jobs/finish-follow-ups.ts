@@ -1,9 +1,9 @@
 import { finishPledgeExtension, finishPledgeOpening } from "#functions/campaigns/launch/invite-to-pledge.ts";
 import { finishCancellation } from "#functions/decisions/cancel/finish-cancellation.ts";
+import { finishCorrectedPaper } from "#functions/earlier-awards/correction/finish-renumbering.ts";
 import { finishAwardList } from "#functions/earlier-awards/old-register/finish-list.ts";
 import { finishVoidedGrant } from "#functions/earlier-awards/void-grant.ts";
 import { finishClosedNomination } from "#functions/nomination-steps/announce-ending.ts";
-import { finishPaper } from "#functions/nominations/province-submission/finish-issue.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { finishAddressEvent } from "#functions/registry/people/finish-address-change.ts";
 import { finishSeatEvent } from "#functions/registry/seats/finish-seat-change.ts";
@@ -29,7 +29,7 @@ const finishers = {
   "closed-nomination": finishClosedNomination,
   "cancelled-decision": finishCancellation,
   "answered-meeting": finishMeeting,
-  "recorded-paper": finishPaper,
+  "recorded-paper": finishCorrectedPaper,
   "reminded-voters": finishVoterReminder,
   "answered-request": finishRequestAnswers,
   "voided-grant": finishVoidedGrant,

@@ -19,7 +19,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Account } from "#schemas/registry/registry.ts";
 import { formerNamesIfAny } from "#schemas/rules/former-names.rules.ts";
 import { pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
-import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { ProvinceSubmission, Renumbering } from "#schemas/submissions/province-submission.ts";
 import { mapAnsweredLines, type SubmissionAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
 import { findNextInLine } from "../paper-lines.ts";
@@ -93,7 +93,12 @@ export async function prepareCorrection(
       source: { submissionId, answerId: answer.id, isFirst: true },
     },
     nextInLine,
-    effects: { replaced: old && markReplaced(old, id, answered), answer, dossier, paper },
+    effects: {
+      ...replaceEntry(old, id, answered),
+      answer,
+      dossier,
+      paper,
+    },
   };
 }
 
@@ -122,15 +127,21 @@ function buildNumberChange(
   entry: EarlierAward,
   { by, as, at }: SubmissionAnswer["recorded"],
 ): NumberChange | undefined {
-  const { corrects, entered } = entry;
-  if (corrects?.renumbers === undefined || isSamePaper(entry, citeSubmission(before))) return undefined;
+  if (entry.corrects?.renumbers === undefined || isSamePaper(entry, citeSubmission(before))) return undefined;
+  return {
+    before,
+    after: applyRenumbering(before, toRenumbering(before, entry), { by: Account.parse(by), as, at }),
+    at,
+  };
+}
 
-  const corrected = readCorrectedNumber(before, entry);
+/** Reads what a correction asks of its decision's number. */
+export function toRenumbering(paper: ProvinceSubmission, entry: EarlierAward): Renumbering {
+  const corrected = readCorrectedNumber(paper, entry);
   if (!corrected) throw new Error(`Correction ${entry.id} cites no number of a decision`);
 
-  const proposed = { by: Account.parse(entered.by), at: entered.at };
-  const renumbering = { ...corrected, reason: entered.reason ?? "", proposed };
-  return { before, after: applyRenumbering(before, renumbering, { by: Account.parse(by), as, at }), at };
+  const { by, at, reason = "" } = entry.entered;
+  return { ...corrected, reason, proposed: { by: Account.parse(by), at } };
 }
 
 /** Whether another paper has taken the number that a correction would give its decision. */
@@ -171,13 +182,14 @@ export async function spreadCorrectedNumber(deps: ConfirmDeps, entry: EarlierAwa
 }
 
 /** An entry that was refused or withdrawn keeps that state. Any other is withdrawn by the confirmation. */
-function markReplaced(
-  old: EarlierAward,
+function replaceEntry(
+  old: EarlierAward | undefined,
   replacedBy: string,
   confirmed: NonNullable<EarlierAward["answered"]>,
-): EarlierAward {
-  if (isVoided(old)) return { ...old, replacedBy };
-  return { ...old, state: "withdrawn", withdrawn: confirmed, replacedBy };
+): Pick<CorrectionEffects, "isRegrant" | "replaced"> {
+  if (!old) return { replaced: undefined, isRegrant: false };
+  if (isVoided(old)) return { replaced: { ...old, replacedBy }, isRegrant: true };
+  return { replaced: { ...old, state: "withdrawn", withdrawn: confirmed, replacedBy }, isRegrant: false };
 }
 
 async function buildDossierChange(

@@ -1,5 +1,6 @@
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { citeLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { asksSwap } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
@@ -46,7 +47,18 @@ export function CorrectionPage({ unit, submission, line, others, isPaperOnly, fo
       <Form form={form} action={correctionPath(submission, line.entry)}>
         <FormFields
           form={form}
-          names={["name", "whose", "salutation", "position", "merit", "award", "number", "date", "wholePaper"]}
+          names={[
+            "name",
+            "whose",
+            "salutation",
+            "position",
+            "merit",
+            "award",
+            "number",
+            ...(asksSwap(form) ? ["swaps"] : []),
+            "date",
+            "wholePaper",
+          ]}
         />
         <LineList lines={others} />
         <FormFields form={form} names={["reason"]} />

@@ -9,8 +9,11 @@ import {
   formatSubmissionNumber,
 } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import {
+  type LinkedRenumberings,
   type PaperNumber,
   renumberingFields,
+  swapField,
+  type WaitingRenumbering,
 } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { salutationField } from "#functions/nominations/start/start-form.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
@@ -55,6 +58,11 @@ export function isUncorrected(cited: NumberAndDate, entry: EarlierAward, submiss
   const former = entry.corrects?.before.paper;
   return former !== undefined && isSamePaper(cited, former);
 }
+
+/** A line's correction that asks for its decision's number or date. */
+export type WaitingCorrection = WaitingRenumbering & { readonly entry: EarlierAward };
+
+export type LinkedDecisions = LinkedRenumberings<WaitingCorrection>;
 
 export type CorrectedLine = {
   readonly submission: ProvinceSubmission;
@@ -107,6 +115,7 @@ export function correctionForm(
     ...certificateFields(language, corrected),
     award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
     number: field.when(asksPaper(line), paper.number),
+    swaps: field.when(kind === "decision", swapField(language)),
     date: field.when(asksPaper(line), paper.date),
     wholePaper: field.when(others.length > 0, field.checkbox({ label: messages.wholePaper(others.length) })),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),

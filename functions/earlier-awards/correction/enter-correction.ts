@@ -5,7 +5,10 @@ import { buildNameQuestion, needsAnswer } from "#functions/nominations/former-na
 import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findRenumberingObstacle } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
 import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
-import type { PaperNumber } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+import {
+  isNumberKept,
+  type PaperNumber,
+} from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { findSenderSeat, selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -33,6 +36,7 @@ import { buildCorrection, type Change, findRecordedLine, type RecordedLine } fro
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
 import { asksPaper, correctionForm, readCertificateWording, readCorrectedNumber } from "./correction.rules.ts";
+import { loadLinkedDecisions } from "./linked-corrections.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;
@@ -82,7 +86,7 @@ export function enterCorrection(deps: CorrectionDeps, request: CorrectionRequest
         if (isAsked && !wording.whose) return { errors: { whose: formerNameMessages[language].unchosen(line.name) } };
 
         const newNumber = findNewDecisionNumber(submission, wording);
-        const obstacle = newNumber && (await findRenumberingObstacle(deps, submission, newNumber));
+        const obstacle = newNumber && (await findObstacle(deps, submission, newNumber, values.swaps));
         if (obstacle) return { errors: { number: renumberingMessages[language].problems[obstacle] } };
 
         // The form asks only if the paper has other awards, which a decision's number always reaches.
@@ -121,6 +125,13 @@ async function loadOtherLines(
 function findNewDecisionNumber(submission: ProvinceSubmission, wording: Wording): PaperNumber | undefined {
   if (submission.kind !== "decision" || isSamePaper(wording, citeSubmission(submission))) return undefined;
   return readCorrectedNumber(submission, wording);
+}
+
+/** A number that another decision keeps is more often a slip than a swap, so she must say which. */
+async function findObstacle(deps: CorrectionDeps, paper: ProvinceSubmission, number: PaperNumber, isSwap = false) {
+  const obstacle = await findRenumberingObstacle(deps, paper, number);
+  if (obstacle || isSwap) return obstacle;
+  return isNumberKept(await loadLinkedDecisions(deps, paper, number)) ? "taken" : undefined;
 }
 
 function isResubmission(open: EarlierAward, wording: Wording, reason: string): boolean {

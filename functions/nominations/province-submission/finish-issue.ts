@@ -47,12 +47,14 @@ async function areStagesOpen({ nominations }: FinishDeps, listed: readonly Nomin
 /** Enough for the longest paper, and within the time that the sweep keeps for steps that run over. */
 const sweepBudgetSeconds = 45;
 
+export const startSweepBudget = ({ clock }: Pick<Deps, "clock">): Instant =>
+  addSeconds(clock.now(), sweepBudgetSeconds);
+
 /** Finishes the recording of a paper, its answers and its corrected number. Throws if the time runs out. */
-export async function finishPaper(deps: FinishDeps, id: Id): Promise<void> {
+export async function finishPaper(deps: FinishDeps, id: Id, deadline = startSweepBudget(deps)): Promise<void> {
   const submission = await deps.submissions.find(id);
   if (!submission) return;
 
-  const deadline = addSeconds(deps.clock.now(), sweepBudgetSeconds);
   if (submission.state === "issuing")
     await finishIssue(deps, submission, await deps.submissions.listFiles(id), deadline);
   const answers = submission.kind ? await deps.submissions.listAnswers(id) : [];

@@ -52,10 +52,14 @@ export type SubmissionStore = {
   /** Saves several papers atomically. Throws `StaleWrite` if one has changed. */
   readonly saveMany: (submissions: readonly ProvinceSubmission[]) => Promise<void>;
   /**
-   * Saves a change and queues its emails. A confirmed one takes the new number and frees the former. Throws
-   * `StaleWrite` as `save` does.
+   * Saves changes in one transaction, and queues their emails. A confirmed one frees the former number and takes the
+   * new one, which another of them may free. Throws `StaleWrite` as `save` does.
    */
-  readonly saveNumberChange: (change: NumberChange, mails: readonly Mail[]) => Promise<void>;
+  readonly saveNumberChanges: (changes: readonly NumberChange[], mails: readonly Mail[]) => Promise<void>;
+  /** Finds those of these papers whose `renumbering` waits, without reading the others' entries. */
+  readonly findAwaitingRenumbering: (ids: readonly Id[]) => Promise<ProvinceSubmission[]>;
+  /** Finds the other paper of the alliance that bears this number in the year of `date`. */
+  readonly findNumberHolder: (paper: ProvinceSubmission) => Promise<ProvinceSubmission | undefined>;
   /** Whether the alliance has issued another submission with this number in the year of `date`. False for a blank one. */
   readonly isNumberTaken: (
     paper: Pick<ProvinceSubmission, "allianceId" | "date" | "kind" | "number"> & {

@@ -12,6 +12,8 @@ import type { SeatChangeContext } from "./seat-log.ts";
 /** What changes together with the confirmation of a correction. */
 export type CorrectionEffects = {
   readonly replaced: EarlierAward | undefined;
+  /** The replaced entry had been voided, so its line counts again. */
+  readonly isRegrant: boolean;
   readonly answer: SubmissionAnswer;
   /** A line of a list has no dossier. */
   readonly dossier: NominationChange | undefined;
@@ -32,6 +34,13 @@ export type EarlierAwardStore = AwardListStore & {
   readonly find: (id: Id) => Promise<EarlierAward | undefined>;
   /** Leaves out the entries that do not exist. */
   readonly findMany: (entries: readonly Pick<EarlierAward, "id" | "organisationId">[]) => Promise<EarlierAward[]>;
+  /** Lists the corrections, in any state, that were entered to give a decision another number or date, oldest first. */
+  readonly listRenumberings: (submissionId: Id) => Promise<EarlierAward[]>;
+  /**
+   * Renumbers several decisions in one transaction, as their waiting corrections ask. Throws `StaleWrite` if one of
+   * those or a decision has changed, or a number is taken.
+   */
+  readonly saveNumberChanges: (corrections: readonly EarlierAward[], changes: readonly NumberChange[]) => Promise<void>;
   readonly listByOrganisation: (organisationId: string) => Promise<EarlierAward[]>;
   /**
    * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that wait with one

@@ -1,6 +1,6 @@
 import type { EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
 import type { Clock } from "#functions/ports/system.ts";
-import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { earlierAwardDigest } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
@@ -8,7 +8,7 @@ import { keys, sha256Hex } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { prepareNominationSave } from "../nominations/nomination-writes.ts";
-import { buildAnswerWrite, buildNumberChangeWrites } from "../nominations/submission-writes.ts";
+import { buildAnswerWrite, buildNumberChangeWrites, rowKey } from "../nominations/submission-writes.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
@@ -18,6 +18,8 @@ import { listAwardHistory } from "./dynamo-past-awards.ts";
 import { buildRegisterKeys } from "./register-keys.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
+
+const renumberingKey = (submissionId: string, entryId: string) => rowKey(submissionId, `RENUMBERING#${entryId}`);
 
 /** A page that lists waiting entries also reads their units. */
 const pageSizes = { waiting: 150, confirmed: 200 };
@@ -42,6 +44,20 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
       EarlierAward,
       entries.map(({ organisationId, id }) => entryKeys.earlierAward(organisationId, id)),
     ),
+  listRenumberings: async (submissionId) => {
+    const { PK: partition, SK: prefix } = renumberingKey(submissionId, "");
+    const listed = await table.queryAll(EarlierAward.pick({ id: true, organisationId: true }), { partition, prefix });
+    const entries = await table.getMany(
+      EarlierAward,
+      listed.map(({ organisationId, id }) => entryKeys.earlierAward(organisationId, id)),
+    );
+    return entries.toSorted((a, b) => a.entered.at.localeCompare(b.entered.at));
+  },
+  saveNumberChanges: async (corrections, changes) => {
+    // Their next versions fail a refusal or a withdrawal that was read before this.
+    const touched = await Promise.all(corrections.map((entry) => buildWrites(table, entry)));
+    await table.write([...touched.flat(), ...buildNumberChangeWrites(changes)]);
+  },
   listByOrganisation: async (organisationId) =>
     (await listAwardHistory(table, organisationId)).filter((row) => row.state !== undefined),
   listByState: (state, limit) => {
@@ -82,7 +98,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         ...(nextInLine ? await buildWrites(table, nextInLine) : []),
         ...(replaced ? await buildWrites(table, replaced) : []),
         ...(answer ? [buildAnswerWrite(answer)] : []),
-        ...(paper ? buildNumberChangeWrites(paper) : []),
+        ...(paper ? buildNumberChangeWrites([paper]) : []),
         // A decision's change of number has this follow-up already, and a transaction writes a row only once.
         ...(answer?.formerPaper && !paper
           ? [buildFollowUpWrite({ kind: "recorded-paper", recordId: answer.submissionId, at })]
@@ -114,10 +130,16 @@ async function buildWrites(table: WorkTable, entry: EarlierAward): Promise<Table
     ...entry,
     version: version + 1,
   };
+  const { corrects } = entry;
+  const pointers: TableWrite[] =
+    corrects?.renumbers !== undefined && isOpenEntry(entry)
+      ? [{ put: { ...renumberingKey(corrects.submissionId, id), id, organisationId } }]
+      : [];
   return version === 0
     ? [
         { put, when: "absent" },
         { put: { ...entryKeys.earlierAwardOwner(id), organisationId }, when: "absent" },
+        ...pointers,
       ]
-    : [{ put, when: { version } }];
+    : [{ put, when: { version } }, ...pointers];
 }

@@ -44,6 +44,11 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
       prefix: from,
       throughPrefix: until,
     });
+  const findHolderId = async (paper: Parameters<SubmissionStore["isNumberTaken"]>[0]) => {
+    if (isBlankPaper(paper)) return undefined;
+    const holder = await table.get(ProvinceSubmission.pick({ id: true }).partial(), numberKey(paper));
+    return holder?.id === paper.id ? undefined : holder?.id;
+  };
   return {
     find: (id) => table.get(ProvinceSubmission, submissionKey(id)),
     listByAlliance,
@@ -113,13 +118,25 @@ export function dynamoSubmissions(table: WorkTable): SubmissionStore {
       return { ...submission, version: submission.version + 1 };
     },
     saveMany: (submissions) => table.write(submissions.flatMap((submission) => buildSubmissionWrites(submission))),
-    saveNumberChange: (change, mails) =>
-      table.write([...buildNumberChangeWrites(change), ...buildOutboxWrites(mails, change.at)]),
+    saveNumberChanges: (changes, mails) =>
+      table.write([
+        ...buildNumberChangeWrites(changes),
+        ...(changes[0] ? buildOutboxWrites(mails, changes[0].at) : []),
+      ]),
 
-    isNumberTaken: async (paper) => {
-      if (isBlankPaper(paper)) return false;
-      const holder = await table.get(ProvinceSubmission.pick({ id: true }).partial(), numberKey(paper));
-      return holder?.id !== undefined && holder.id !== paper.id;
+    findAwaitingRenumbering: async (ids) => {
+      const taskKeys = ids.map((id) => unfinishedKey(id, "renumbering"));
+      const tasks = await table.getMany(AwaitedAnswer.pick({ id: true }).partial(), taskKeys);
+      return table.getMany(
+        ProvinceSubmission,
+        tasks.flatMap(({ id }) => (id === undefined ? [] : submissionKey(id))),
+      );
+    },
+
+    isNumberTaken: async (paper) => (await findHolderId(paper)) !== undefined,
+    findNumberHolder: async (paper) => {
+      const id = await findHolderId(paper);
+      return id === undefined ? undefined : table.get(ProvinceSubmission, submissionKey(id));
     },
 
     listUnsubmitted: (allianceId, cursor) =>

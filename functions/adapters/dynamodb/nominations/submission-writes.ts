@@ -53,18 +53,29 @@ export function buildSubmissionWrites(submission: ProvinceSubmission, answer?: S
 /** No page may delete a row, so a freed number keeps its key, without an `id`. */
 const takeNumber = (id: string, key: ItemKey): TableWrite => ({ put: { ...key, id }, when: { id: undefined } });
 
-export function buildNumberChangeWrites({ before, after, at }: NumberChange): TableWrite[] {
-  const { id } = after;
-  const formerKey = numberKey({ ...before, ...getStandingNumber(before) });
-  const key = numberKey({ ...after, ...getStandingNumber(after) });
-  const isConfirmed = after.renumbered?.revision !== before.renumbered?.revision;
+export function buildNumberChangeWrites(changes: readonly NumberChange[]): TableWrite[] {
+  const paperWrites = changes.flatMap(({ before, after, at }) => {
+    const isConfirmed = after.renumbered?.revision !== before.renumbered?.revision;
+    return [
+      ...buildSubmissionWrites(after),
+      buildRenumberingTaskWrite(after),
+      ...(isConfirmed ? [buildFollowUpWrite({ kind: "recorded-paper", recordId: after.id, at })] : []),
+    ];
+  });
+  return [...paperWrites, ...buildNumberWrites(changes)];
+}
 
-  return [
-    ...buildSubmissionWrites(after),
-    buildRenumberingTaskWrite(after),
-    ...(key.SK === formerKey.SK ? [] : [takeNumber(id, key), { put: formerKey }]),
-    ...(isConfirmed ? [buildFollowUpWrite({ kind: "recorded-paper", recordId: id, at })] : []),
-  ];
+/** A number that passes from one of these papers to another needs no condition: its holder's version guards it. */
+function buildNumberWrites(changes: readonly NumberChange[]): TableWrite[] {
+  const toKey = (paper: ProvinceSubmission) => numberKey({ ...paper, ...getStandingNumber(paper) });
+  const moves = changes
+    .map(({ before, after }) => ({ id: after.id, from: toKey(before), to: toKey(after) }))
+    .filter(({ from, to }) => from.SK !== to.SK);
+
+  return moves.flatMap(({ id, from, to }) => [
+    moves.some((other) => other.from.SK === to.SK) ? { put: { ...to, id } } : takeNumber(id, to),
+    ...(moves.some((other) => other.to.SK === from.SK) ? [] : [{ put: from }]),
+  ]);
 }
 
 function buildRenumberingTaskWrite(paper: ProvinceSubmission): TableWrite {

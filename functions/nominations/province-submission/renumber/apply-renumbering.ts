@@ -9,18 +9,17 @@ import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 import type { PaperNumber } from "./renumbering.rules.ts";
 
-export type RenumberingObstacle = "afterAnswer" | "printed" | "printedCode" | "taken";
+export type RenumberingObstacle = "afterAnswer" | "printed" | "printedCode";
 
-/** Finds why a filed paper cannot get this number, code and date now. */
+/** Finds why a filed paper cannot get this number, code and date, whoever holds the number. */
 export async function findRenumberingObstacle(
   { submissions }: Pick<Deps, "submissions">,
   paper: ProvinceSubmission,
-  { number, issuerCode, date }: PaperNumber,
+  { issuerCode, date }: PaperNumber,
 ): Promise<RenumberingObstacle | undefined> {
   const isDrawnFileSigned = paper.issue !== undefined && isSignedOnDrawnFile(paper.issue);
   if (isDrawnFileSigned && issuerCode !== undefined) return "printedCode";
   if (isDrawnFileSigned && !paper.wasDrawnBlank) return "printed";
-  if (await submissions.isNumberTaken({ ...paper, number, date })) return "taken";
   if (paper.kind !== "proposal") return undefined;
 
   const answers = await submissions.listAnswers(paper.id);

@@ -1,5 +1,6 @@
 import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -9,21 +10,26 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import { findSecondPersons } from "#functions/who-may-act/second-persons.ts";
 import { Id } from "#schemas/primitives.ts";
 import { Account, type Person, type Seat } from "#schemas/registry/registry.ts";
-import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import {
+  getStandingNumber,
+  type ProvinceSubmission,
+  type Renumbering,
+} from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { startWriteBudget } from "../answers/apply-answer.ts";
 import { citeAsFiled, citeSubmission } from "../province-submission.rules.ts";
 import { findSenderSeat, selectSenderSeats, type SenderRequest, type SenderSeat } from "../sender.ts";
-import { findRenumberingObstacle, finishRenumbering } from "./apply-renumbering.ts";
-import { renumberingMail, type RenumberingNews } from "./renumbering.mails.ts";
+import { finishRenumbering } from "./apply-renumbering.ts";
+import { findConfirmationProblem, findProposalProblem, loadLinkedSubmissions, saveSteps } from "./renumbering-steps.ts";
 import { renumberingMessages } from "./renumbering.messages.ts";
 import { RenumberingPage, type RenumberingPageProps } from "./renumbering.page.tsx";
 import {
   applyRenumbering,
   confirmationForm,
   dropForm,
+  type LinkedRenumberings,
   mayConfirmRenumbering,
   proposalForm,
   toRenumberingKey,
@@ -40,6 +46,8 @@ type Viewed = {
   readonly seat: SenderSeat;
   readonly person: Person;
   readonly isSender: boolean;
+  /** Set while a correction waits. */
+  readonly linked: LinkedRenumberings | undefined;
 };
 
 type Waiting = NonNullable<ProvinceSubmission["renumbering"]>;
@@ -97,7 +105,8 @@ async function loadViewed(deps: RenumberDeps, { params, seats }: SenderRequest):
   const { seat, isSender } = await findViewingSeat(deps, seats, paper);
   const person = seat && (await deps.registry.findPerson(seat.personId));
   if (!seat || !person) throw new NotFound("The URL names no sent submission");
-  return { paper, seat, person, isSender };
+  const linked = paper.renumbering && (await loadLinkedSubmissions(deps, paper, paper.renumbering));
+  return { paper, seat, person, isSender, linked };
 }
 
 /** The desk and the administrators may be any alliance's second person, so they open this page of its paper. */
@@ -114,12 +123,12 @@ async function openSignedCopy({ files }: RenumberDeps, paper: ProvinceSubmission
 
 function show(
   { pageContext }: SenderRequest,
-  { paper, person, isSender }: Viewed,
+  { paper, person, isSender, linked }: Viewed,
   feedback: Pick<RenumberingPageProps, "confirmation" | "dropping" | "problem" | "proposal"> = {},
   status = 200,
 ): Promise<Reply> {
   const mayConfirm = paper.renumbering !== undefined && mayConfirmRenumbering(paper.renumbering.proposed, person);
-  return htmlReply(pageContext, RenumberingPage, { paper, isSender, mayConfirm, ...feedback }, status);
+  return htmlReply(pageContext, RenumberingPage, { paper, isSender, mayConfirm, linked, ...feedback }, status);
 }
 
 function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewed): Promise<Reply> {
@@ -135,7 +144,7 @@ function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
     form: proposalForm(language, paper, toLocalDate(at)),
     defaults: { number: String(standing.number), date: standing.date },
     show: (proposal, status) => show(request, viewed, { proposal }, status),
-    save: async ({ number, date, reason }) => {
+    save: async ({ number, date, reason, swaps }) => {
       const corrected = { ...number, date };
       if (paper.renumbering)
         return toRenumberingKey(paper.renumbering) === toRenumberingKey(corrected) &&
@@ -145,14 +154,14 @@ function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
       if (isSamePaper(citeAsFiled({ ...paper, ...corrected }), citeSubmission(paper)))
         return { errors: { number: problems.unchanged } };
 
-      const obstacle = await findRenumberingObstacle(deps, paper, corrected);
+      const obstacle = await findProposalProblem(deps, paper, corrected, swaps);
       if (obstacle) return { errors: { [obstacle === "afterAnswer" ? "date" : "number"]: problems[obstacle] } };
       const second = await findSecondPersons(deps, toOverseer(seat), [person]);
       if (!second) return { errors: { number: problems.nobody } };
 
       const renumbering = { ...corrected, reason, proposed: { by: Account.parse(person), at }, asked: second.seat };
       const news = { step: "proposed", paper, corrected, byName: person.name, reason } as const;
-      await saveStep(deps, { ...paper, renumbering }, news, second.people);
+      await saveSteps(deps, [{ after: { ...paper, renumbering }, news, recipients: second.people }]);
       return reloadPage(request);
     },
   });
@@ -161,21 +170,31 @@ function serveProposal(deps: RenumberDeps, request: SenderRequest, viewed: Viewe
 const toOverseer = ({ role, organisationId }: SenderSeat): Seat =>
   role === "reviewer" ? { role, organisationId } : deskSeat;
 
+/** Confirms a correction, with those of other papers that give up a number for it. */
 async function confirm(deps: RenumberDeps, request: SenderRequest, viewed: Viewed, waiting: Waiting): Promise<Reply> {
-  const { paper, seat, person } = viewed;
+  const { paper, seat, person, linked } = viewed;
   if (!mayConfirmRenumbering(waiting.proposed, person))
     throw new Forbidden(`The correction of submission ${paper.id} needs an independent second person`);
 
-  const confirmation = confirmationForm(request.pageContext.language, waiting).parse(request.form);
+  const { others = [], blocker } = linked ?? {};
+  if (blocker) return show(request, viewed, {}, 409);
+  const confirmation = confirmationForm(request.pageContext.language, waiting, others).parse(request.form);
   if (!confirmation.values) return show(request, viewed, { confirmation }, 422);
-  const problem = await findRenumberingObstacle(deps, paper, waiting);
+
+  const corrections = [{ paper, renumbering: waiting }, ...others];
+  const problem = await findConfirmationProblem(deps, corrections, person);
   if (problem) return show(request, viewed, { problem }, 409);
 
   const confirmed = { by: Account.parse(person), as: actorFromSeat(seat), at: deps.clock.now() };
-  const after = applyRenumbering(paper, waiting, confirmed);
-  const news = { step: "confirmed", paper, corrected: waiting, byName: person.name } as const;
-  await saveStep(deps, after, news, await loadProposer(deps, viewed, waiting));
-  await finishRenumbering(deps, after, startWriteBudget(deps));
+  const steps = await mapInBatches(corrections, async ({ paper: before, renumbering }) => ({
+    after: applyRenumbering(before, renumbering, confirmed),
+    news: { step: "confirmed", paper: before, corrected: renumbering, byName: person.name } as const,
+    recipients: await loadProposer(deps, viewed, renumbering),
+  }));
+  await saveSteps(deps, steps);
+
+  const deadline = startWriteBudget(deps);
+  for (const { after } of steps) await finishRenumbering(deps, after, deadline);
   return reloadPage(request);
 }
 
@@ -197,12 +216,12 @@ async function drop(deps: RenumberDeps, request: SenderRequest, viewed: Viewed, 
     byName: person.name,
     reason: dropping.values.why,
   } as const;
-  await saveStep(deps, after, news, await loadProposer(deps, viewed, waiting));
+  await saveSteps(deps, [{ after, news, recipients: await loadProposer(deps, viewed, waiting) }]);
   return reloadPage(request);
 }
 
 /** Loads the proposer as the recipient of an answer, unless it is her own or the paper's page is now closed to her. */
-async function loadProposer(deps: RenumberDeps, viewed: Viewed, { proposed }: Waiting): Promise<Person[]> {
+async function loadProposer(deps: RenumberDeps, viewed: Viewed, { proposed }: Renumbering): Promise<Person[]> {
   const { id } = proposed.by;
   if (id === viewed.person.id) return [];
 
@@ -212,15 +231,4 @@ async function loadProposer(deps: RenumberDeps, viewed: Viewed, { proposed }: Wa
   ]);
   const { seat } = await findViewingSeat(deps, selectSenderSeats(seats), viewed.paper);
   return proposer && seat ? [proposer] : [];
-}
-
-async function saveStep(
-  deps: RenumberDeps,
-  after: ProvinceSubmission,
-  news: RenumberingNews,
-  recipients: readonly Person[],
-): Promise<void> {
-  const mails = recipients.map((to) => renumberingMail(to, news, deps.publicUrl));
-  await deps.submissions.saveNumberChange({ before: news.paper, after, at: deps.clock.now() }, mails);
-  await deps.mailer.sendQueued(...mails);
 }

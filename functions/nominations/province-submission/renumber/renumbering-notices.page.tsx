@@ -2,10 +2,10 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
-import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import { renumberingMessages } from "./renumbering.messages.ts";
-import { formatNameAs } from "./renumbering.rules.ts";
+import { formatNameAs, type LinkedRenumberings, type WaitingRenumbering } from "./renumbering.rules.ts";
 
 type Props = { readonly submission: ProvinceSubmission };
 
@@ -40,6 +40,54 @@ export function RenumberedNotice({ submission }: Props) {
       <p>
         {messages.reason}: {reason}
       </p>
+    </Notice>
+  );
+}
+
+type LinkedProps<Waiting> = {
+  readonly linked: LinkedRenumberings<Waiting> | undefined;
+  readonly toHref: (other: Waiting) => string;
+  /** Undefined if the viewer cannot open that paper. */
+  readonly toBlockerHref: (blocker: ProvinceSubmission) => string | undefined;
+};
+
+/** Names the corrections that are confirmed with this one, or the paper that keeps a number which they need. */
+export function LinkedNotice<Waiting extends WaitingRenumbering>({
+  linked,
+  toHref,
+  toBlockerHref,
+}: LinkedProps<Waiting>) {
+  const { language } = usePageContext();
+  const messages = renumberingMessages[language];
+  const { others = [], blocker } = linked ?? {};
+  const name = (paper: ProvinceSubmission) => formatNameAs(paper, getStandingNumber(paper), language);
+
+  if (blocker) {
+    const href = toBlockerHref(blocker);
+    return (
+      <Notice kind="warning" title={messages.blocked(name(blocker))}>
+        <p>{messages.blockedNext}</p>
+        {href !== undefined && (
+          <p class="action">
+            <a href={href}>{messages.openBlocker}</a>
+          </p>
+        )}
+      </Notice>
+    );
+  }
+  if (others.length === 0) return null;
+
+  return (
+    <Notice kind="info" title={messages.linked}>
+      <ul class="action">
+        {others.map((other) => (
+          <li>
+            <a href={toHref(other)}>
+              {messages.linkedChange(name(other.paper), formatNameAs(other.paper, other.renumbering, language))}
+            </a>
+          </li>
+        ))}
+      </ul>
     </Notice>
   );
 }

@@ -15,6 +15,14 @@ export const renumberingMessages = defineMessages({
     signedCopy: (page: number, count: number) => (count > 1 ? `Mở bản đã ký (${page}/${count})` : "Mở bản đã ký"),
     propose: "Gửi người thứ hai xác nhận",
     compared: "Tôi đã đối chiếu: bản đã ký ghi đúng số và ngày được đính chính",
+    swaps: "Văn bản đang mang số này cũng bị nhập sai số, và sẽ được đính chính cùng lúc",
+    linked: "Đính chính này chỉ được xác nhận cùng với đính chính của văn bản đang mang số mới",
+    linkedChange: (from: string, to: string) => `${from} thành ${to}`,
+    comparedLinked: "Tôi đã đối chiếu cả bản đã ký của văn bản ghi trên, và xác nhận các đính chính cùng lúc",
+    blocked: (name: string) => `Chưa xác nhận được, vì số cần dùng đang thuộc ${name}`,
+    blockedNext:
+      "Nếu văn bản đó cũng bị nhập sai số, cần gửi đính chính cho văn bản đó. Người thứ hai sẽ xác nhận cả hai cùng lúc.",
+    openBlocker: "Mở văn bản đó",
     confirm: "Xác nhận",
     drop: "Bỏ đính chính này",
     dropReason: "Lý do bỏ",
@@ -24,10 +32,18 @@ export const renumberingMessages = defineMessages({
     doneBy: (filed: string, proposer: string, confirmer: string, day: string) =>
       `Khi ghi nhận, văn bản được nhập là ${filed}. ${proposer} đính chính, ${confirmer} xác nhận ngày ${day}.`,
     back: "Về trang của văn bản",
+    cited: {
+      title: "Dự thảo dẫn tờ trình có số, ngày đang chờ đính chính",
+      effect: "Nếu ký bây giờ, quyết định giữ số, ngày cũ. Khi đính chính được xác nhận, dự thảo tự ghi số, ngày mới.",
+      desk: "Xin mở đính chính để xác nhận hoặc bỏ trước khi Chủ tịch ký.",
+      signer: "Ông/bà nên chờ, hoặc hỏi Ban Tổ chức cán bộ.",
+    },
     problems: {
       unchanged: "Số và ngày chưa khác với nội dung đang ghi",
       taken:
-        "Số này đang được dùng cho một văn bản khác trong cùng năm. Nếu văn bản đó bị nhập sai số, xin đính chính văn bản đó trước",
+        "Số này đang được dùng cho một văn bản khác trong cùng năm. Xin xem lại số. Nếu văn bản đó cũng bị nhập sai số, xin đánh dấu ô dưới đây",
+      otherConfirmer:
+        "Các đính chính này phải do cùng một người xác nhận, và ông/bà không xác nhận được tất cả. Xin nhờ Ban Tổ chức cán bộ hoặc quản trị viên",
       printed: "Bản đã ký số in sẵn số và ngày đang ghi, nên không đính chính được sang số hoặc ngày khác",
       printedCode: "Bản đã ký số in sẵn ký hiệu đang ghi, nên không đính chính được sang ký hiệu khác",
       afterAnswer: "Ngày của tờ trình không được sau ngày của văn bản trả lời đã ghi nhận",
@@ -48,6 +64,14 @@ export const renumberingMessages = defineMessages({
     signedCopy: (page, count) => (count > 1 ? `Open the signed copy (${page}/${count})` : "Open the signed copy"),
     propose: "Send to a second person",
     compared: "I have compared them: the signed copy bears the corrected number and date",
+    swaps: "The paper that has this number was mistyped too, and will be corrected at the same time",
+    linked: "This correction is confirmed only together with that of the paper which has the new number",
+    linkedChange: (from, to) => `${from} to ${to}`,
+    comparedLinked: "I have also compared the signed copy of each paper above, and confirm the corrections together",
+    blocked: (name) => `It cannot be confirmed yet, because a number that it needs belongs to ${name}`,
+    blockedNext:
+      "If that paper was mistyped too, it needs a correction of its own. The second person then confirms both together.",
+    openBlocker: "Open that paper",
     confirm: "Confirm",
     drop: "Drop this correction",
     dropReason: "Reason for dropping it",
@@ -57,9 +81,18 @@ export const renumberingMessages = defineMessages({
     doneBy: (filed, proposer, confirmer, day) =>
       `It was filed as ${filed}. ${proposer} corrected that, and ${confirmer} confirmed it on ${day}.`,
     back: "Back to the paper",
+    cited: {
+      title: "The draft cites a submission whose number or date is being corrected",
+      effect: "Signed now, the decision keeps the old ones. Once the correction is confirmed, the draft cites the new.",
+      desk: "Open the correction, and confirm or drop it before the chairman signs.",
+      signer: "You may want to wait, or to ask the desk.",
+    },
     problems: {
       unchanged: "The number and date are as recorded",
-      taken: "Another paper of that year has this number. If that one was mistyped, correct it first",
+      taken:
+        "Another paper of that year has this number. Check the number. If that one was mistyped too, tick the box below",
+      otherConfirmer:
+        "One person must confirm all these corrections, and you may not confirm each. Ask the desk or an administrator",
       printed: "The digitally signed copy prints the recorded number and date, so they cannot be corrected",
       printedCode: "The digitally signed copy prints the recorded code, so it cannot be corrected",
       afterAnswer: "The date must not be after that of a recorded answer",

@@ -13,14 +13,23 @@ import {
   type Renumbering,
 } from "#schemas/submissions/province-submission.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
-import { RenumberedNotice } from "./renumbering-notices.page.tsx";
+import { LinkedNotice, RenumberedNotice } from "./renumbering-notices.page.tsx";
 import { renumberingMessages } from "./renumbering.messages.ts";
-import { confirmationForm, dropForm, formatNameAs, toRenumberingKey } from "./renumbering.rules.ts";
+import {
+  asksSwap,
+  confirmationForm,
+  dropForm,
+  formatNameAs,
+  type LinkedRenumberings,
+  toRenumberingKey,
+} from "./renumbering.rules.ts";
 
 export type RenumberingPageProps = {
   readonly paper: ProvinceSubmission;
   readonly isSender: boolean;
   readonly mayConfirm: boolean;
+  /** Set while a correction waits. */
+  readonly linked: LinkedRenumberings | undefined;
   readonly proposal?: FormState;
   /** This and `dropping` are set if their form came back with an error. */
   readonly confirmation?: FormState;
@@ -36,6 +45,7 @@ export function RenumberingPage(props: RenumberingPageProps) {
   const { paper, proposal, problem } = props;
   const path = pagePathname(pageContext);
   const posted = proposal ?? props.confirmation ?? props.dropping;
+  const toHref = ({ id }: ProvinceSubmission) => `${path.replace(paper.id, id)}?renumber`;
   const pages = paper.issue?.signed ?? [];
 
   return (
@@ -52,9 +62,10 @@ export function RenumberingPage(props: RenumberingPageProps) {
           </a>
         </p>
       ))}
+      <LinkedNotice linked={props.linked} toHref={(other) => toHref(other.paper)} toBlockerHref={toHref} />
       {proposal && (
         <Form form={proposal} action={`${path}?renumber`}>
-          <FormFields form={proposal} />
+          <FormFields form={proposal} names={["number", ...(asksSwap(proposal) ? ["swaps"] : []), "date", "reason"]} />
           <div class="acts">
             <Button>{messages.propose}</Button>
           </div>
@@ -89,12 +100,13 @@ function Answers(props: RenumberingPageProps & { readonly renumbering: Renumberi
   const { language } = pageContext;
   const messages = renumberingMessages[language];
   const action = `${pagePathname(pageContext)}?renumber`;
-  const confirmation = props.confirmation ?? confirmationForm(language, props.renumbering).blank();
+  const confirmation =
+    props.confirmation ?? confirmationForm(language, props.renumbering, props.linked?.others).blank();
   const dropping = props.dropping ?? dropForm(language).blank();
 
   return (
     <>
-      {props.mayConfirm && (
+      {props.mayConfirm && !props.linked?.blocker && (
         <Form form={confirmation} action={action}>
           <FormFields form={confirmation} />
           <div class="acts">

@@ -1,5 +1,5 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
-import { defineForm } from "#functions/platform/forms/form.rules.ts";
+import { defineForm, type FormState } from "#functions/platform/forms/form.rules.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Account } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -20,6 +20,20 @@ import { getSubmissionMessages } from "../submission.messages.ts";
 import { renumberingMessages } from "./renumbering.messages.ts";
 
 export type PaperNumber = Pick<Renumbering, "date" | "issuerCode" | "number">;
+
+export type WaitingRenumbering = { readonly paper: ProvinceSubmission; readonly renumbering: Renumbering };
+
+/** What a correction's new number depends on. It is free if there is neither. */
+export type LinkedRenumberings<Waiting = WaitingRenumbering> = {
+  /** The corrections of other papers that must be confirmed with it, each giving up the number that the last asks for. */
+  readonly others: readonly Waiting[];
+  /** The paper that holds a number which is asked for, and that no waiting correction takes off it. */
+  readonly blocker?: ProvinceSubmission;
+};
+
+/** Whether the asked number is another paper's, whose own correction has yet to be entered. */
+export const isNumberKept = ({ others, blocker }: LinkedRenumberings): boolean =>
+  blocker !== undefined && others.length === 0;
 
 export const renumberingPath = (submissionId: string): string => `${routes.submission(submissionId)}?renumber`;
 
@@ -52,9 +66,24 @@ export function renumberingFields(language: Language, paper: ProvinceSubmission,
   };
 }
 
+/** Lets the first of two swapped papers ask for the other's number. */
+export const swapField = (language: Language) => field.checkbox({ label: renumberingMessages[language].swaps });
+
+/** Whether a posted form was refused for a taken number, or has answered that. Other forms hide `swapField`. */
+export const asksSwap = ({ input, errors, language }: FormState): boolean =>
+  input.has("swaps") || errors.some(({ message }) => message === renumberingMessages[language].problems.taken);
+
+/** The tick names the corrections that its page showed, so that it confirms no other. */
+export function linkedField(language: Language, others: readonly WaitingRenumbering[] = []) {
+  const { comparedLinked: label } = renumberingMessages[language];
+  const value = others.map(({ paper, renumbering }) => `${paper.id}-${toRenumberingKey(renumbering)}`).join("_");
+  return field.when(others.length > 0, field.consent({ label, value }));
+}
+
 export const proposalForm = (language: Language, paper: ProvinceSubmission, today: LocalDate) =>
   defineForm(language, {
     ...renumberingFields(language, paper, today),
+    swaps: swapField(language),
     reason: field.prose({ label: renumberingMessages[language].reason, maxChars: 500, rows: 3 }),
   });
 
@@ -62,8 +91,13 @@ export const proposalForm = (language: Language, paper: ProvinceSubmission, toda
 export const toRenumberingKey = ({ number, date, issuerCode }: PaperNumber): string =>
   [number, date, issuerCode].filter((part) => part !== undefined).join("-");
 
-export const confirmationForm = (language: Language, renumbering: PaperNumber) =>
+export const confirmationForm = (
+  language: Language,
+  renumbering: PaperNumber,
+  others?: readonly WaitingRenumbering[],
+) =>
   defineForm(language, {
+    linked: linkedField(language, others),
     compared: field.consent({ label: renumberingMessages[language].compared, value: toRenumberingKey(renumbering) }),
   });
 

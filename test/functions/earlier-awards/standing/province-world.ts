@@ -66,6 +66,15 @@ export async function createProvinceWorld() {
     return { paperId, ids };
   }
 
+  /** Files a decision on a typed list, whose names have no dossiers. */
+  async function fileList(lines: readonly string[], number: string) {
+    const fields = { number, date: "10/10/2022", signer: "Trần Bình", signsAs: "own", lines: lines.join("\n") };
+    const paperId = idOf(await deps.request("lan", `?commend=${aProvincialSeason().id}`, { fields }));
+    await deps.uploadScan(paperId, "submission-letter");
+    idOf(await deps.request("lan", paperId, { fields: { how: "scan" } }));
+    return paperId;
+  }
+
   const answer = (who: string, id: string, action: string, fields: Fields = {}) =>
     answerEntry(deps, ask(who, "", { id }, { action, reason: "Không có tên trong văn bản", ...fields }));
   const findLine = async (paperId: string, line: number) =>
@@ -90,6 +99,7 @@ export async function createProvinceWorld() {
   return {
     deps,
     filePaper,
+    fileList,
     answer,
     findLine,
     enterCorrection,

@@ -125,7 +125,7 @@ describe("a decision's number", () => {
     const id = await world.sendCorrection(paperId, 0, { number: "641" });
     await world.filePaper("COMMENDATION", ["Lê Dần"], "641");
     const page = parsePage(await withoutWrites(deps, () => world.answer("desk", id, "confirm")));
-    expect([page.status, page.text]).toEqual([409, expect.stringContaining("Số mới đang được dùng")]);
+    expect([page.status, page.text]).toEqual([409, expect.stringContaining("đang thuộc Quyết định số 641/")]);
   });
 
   it("stays if the digitally signed copy prints it, though a name can be corrected", async () => {
@@ -373,7 +373,7 @@ describe("a submission's number", () => {
   it("reaches the dossiers with the sweep if the confirmation dies", async () => {
     await propose();
     const request = ask("desk", "renumber", { id: paperId }, { compared: key });
-    await cutOff(deps, "submissions.saveNumberChange", (dying) => submitSignedIn(dying, request));
+    await cutOff(deps, "submissions.saveNumberChanges", (dying) => submitSignedIn(dying, request));
     expect(await listDifferences()).not.toEqual([]);
     await sweepLater(deps);
     expect(await listDifferences()).toEqual([]);
