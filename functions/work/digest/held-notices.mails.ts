@@ -1,11 +1,10 @@
-import { amendmentMessages } from "#functions/decisions/record/amendment.mails.ts";
 import { isMovedNotice } from "#functions/nominations/dossier/notices.mails.ts";
 import { type MailBlock, paragraph } from "#functions/platform/mails/mail-body.ts";
 import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
 import { type Mail, NoticeOutcome } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { DigestPart, DigestRow } from "./row-lists.mails.ts";
-import { findButtonPath, isForReaderWithoutAccount, readSummary } from "./stored-notice.rules.ts";
+import { findButtonPath, isForReaderWithoutAccount, readSummary, tellsOfRevocation } from "./stored-notice.rules.ts";
 
 const outcomeLabels: Readonly<Record<NoticeOutcome, string>> = {
   awarded: "được khen thưởng",
@@ -92,6 +91,5 @@ function findEssentialList(notice: Mail): string | undefined {
   if (isMovedNotice(notice)) return "moved";
   if (isForReaderWithoutAccount(notice)) return "deputy";
 
-  const isRevocation = notice.kind === "amended" && notice.subject.startsWith(amendmentMessages.subjects.revoke(""));
-  return isRevocation || notice.kind === "award-lost" ? "award-lost" : undefined;
+  return tellsOfRevocation(notice) || notice.kind === "award-lost" ? "award-lost" : undefined;
 }

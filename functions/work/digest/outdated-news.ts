@@ -14,7 +14,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardStanding, type StandingFields } from "#schemas/rules/award-standing.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { asksToConfirmEntry, findButtonPath } from "./stored-notice.rules.ts";
+import { asksToConfirmEntry, findButtonPath, tellsOfRewording } from "./stored-notice.rules.ts";
 
 /** The page that an email's button opens. */
 type Target =
@@ -92,13 +92,15 @@ async function isRegisterCurrent(deps: NewsDeps, viewer: Viewer, decisionId: str
   return (await listReadableAwardeeIds(deps, viewer, decisionId)).length > 0;
 }
 
-/** The digest's subject would count a result that a later notice takes back. */
-function isOverturned({ result }: Mail, nomination: StandingFields): boolean {
+/** The digest would count a result, or offer a corrected certificate, that a later notice takes back. */
+function isOverturned(mail: Mail, nomination: StandingFields): boolean {
+  const { result } = mail;
+  const { state } = awardStanding(nomination);
+  const isLost = state === "revoked" || state === "voided";
+  if (tellsOfRewording(mail)) return isLost;
   // A notice about several dossiers is still news of the others.
   if (result?.nominationIds.length !== 1) return false;
-
-  const { state } = awardStanding(nomination);
-  return result.outcome === "awarded" ? state === "revoked" || state === "voided" : state === "held";
+  return result.outcome === "awarded" ? isLost : state === "held";
 }
 
 async function isSessionCurrent({ registry, sessions }: NewsDeps, viewer: Viewer, id: string): Promise<boolean> {

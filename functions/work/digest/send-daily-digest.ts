@@ -20,6 +20,7 @@ import {
 } from "./daily-digest.rules.ts";
 import { loadRevisingUnits } from "./load-revising-units.ts";
 import { selectOutdatedNews } from "./outdated-news.ts";
+import { restateAwards } from "./restate-awards.ts";
 
 export type DailyDigestDeps = WorkDeps & Pick<Deps, "mailer" | "mailRecords" | "publicUrl">;
 
@@ -167,7 +168,7 @@ async function sendDailyDigest(
     deps,
     rows.flatMap(({ tasks }) => tasks),
   );
-  const mail = buildDailyDigestMail({ id, to, publicUrl, now, units }, digest, held);
+  const mail = buildDailyDigestMail({ id, to, publicUrl, now, units }, digest, await restateAwards(deps, held));
   if (!mail) return false;
 
   const heldIds = held.map(({ id }) => id);

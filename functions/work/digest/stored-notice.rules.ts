@@ -1,3 +1,4 @@
+import { amendmentMessages } from "#functions/decisions/record/amendment.mails.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
@@ -50,3 +51,14 @@ export function readSummary(mail: Mail): string {
 
 /** Undoes the plain text's wrapping, but keeps each item of a list on its own line. */
 const unwrap = (text: string): string => text.replaceAll(/\n(?!- )\s*/gu, " ");
+
+/** Whether a notice tells that an award was corrected, changed or taken back. */
+export const tellsOfLaterAct = (mail: Mail): boolean =>
+  mail.kind === "award-lost" || mail.id.startsWith("amended-") || tellsOfRewording(mail);
+
+export const tellsOfRevocation = ({ kind, subject }: Mail): boolean =>
+  kind === "amended" && subject.startsWith(amendmentMessages.subjects.revoke(""));
+
+/** Whether a notice tells a unit how its award now reads. The first answer of a grantor has a result instead. */
+export const tellsOfRewording = (mail: Mail): boolean =>
+  mail.kind === "amended" ? !tellsOfRevocation(mail) : mail.kind === "grantor-answered" && !mail.result;

@@ -12,11 +12,13 @@ import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { CertificatesDocument } from "#schemas/documents/certificate-document.ts";
 import type { AmendingAct, Nominee } from "#schemas/nominations/nomination.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { readTable } from "#test/journeys/export/exported-files.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { type Act, testActsAgainstReaders, type Total } from "#test/support/acts-and-readers.ts";
+import { readDailyEmail } from "#test/support/daily-email.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { actNames, listNationalReaders, loadExport, loadPayList, readCertificates } from "./national-readers.ts";
@@ -100,6 +102,21 @@ const totals: Total<NationalWorld>[] = [
     );
     return Number(/(\d+) trong 2 hồ sơ đã được khen thưởng/u.exec(page.text)?.[1]);
   }),
+  ...["hoa", "lan"].map((personId): Total<NationalWorld> => ({
+    name: `the daily email to ${personId}, with all the news so far,`,
+    count: async (world, held) => {
+      const text = await readDailyEmail(world.deps, personId);
+      const dossier = (await world.deps.nominations.find(world.getAwardeeId(2)))!;
+      const { name } = awardStanding(dossier);
+      // Each amendment's own row quotes the name that it replaced.
+      const congratulation = text.split(/Tin khác|Đã đính chính|Đã thu hồi/u)[0]!;
+      const hasFormerName = name !== dossier.nominee.name && congratulation.includes(dossier.nominee.name);
+      return {
+        actual: { hasFormerName, offersLostCertificate: held === 0 && text.includes("bản in mới") },
+        expected: { hasFormerName: false, offersLostCertificate: false },
+      };
+    },
+  })),
   {
     name: "the prize money",
     count: async (world, held) => {
