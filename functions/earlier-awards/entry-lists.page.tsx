@@ -7,7 +7,10 @@ import { StateTag } from "#functions/platform/components/state-tag.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormField, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
+import { voidedGrantMessages } from "#functions/platform/messages/voided-grant.messages.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { Language } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -26,13 +29,14 @@ const stateShapes = {
   withdrawn: "back",
 } as const;
 
-export function EntryStateTag({ entry: { state, replacedBy } }: { readonly entry: EarlierAward }) {
-  const { language } = usePageContext();
-  const text =
-    replacedBy === undefined
-      ? earlierAwardMessages[language].states[state]
-      : correctionMessages[language].replacedState;
-  return <StateTag shape={stateShapes[state]} text={text} />;
+export function EntryStateTag({ entry }: { readonly entry: EarlierAward }) {
+  return <StateTag shape={stateShapes[entry.state]} text={nameState(entry, usePageContext().language)} />;
+}
+
+function nameState(entry: EarlierAward, language: Language): string {
+  if (entry.replacedBy !== undefined) return correctionMessages[language].replacedState;
+  if (entry.source && isVoided(entry)) return voidedGrantMessages[language].label;
+  return earlierAwardMessages[language].states[entry.state];
 }
 
 export function LineList({ lines }: { readonly lines: readonly PaperLine[] }) {

@@ -86,6 +86,7 @@ export const migrations = [
   { name: "mark-blank-papers", to: 20, scope: "table" },
   { name: "rekey-queues", to: 20, scope: "table" },
   { name: "recount-pauses", to: 21, scope: "table" },
+  { name: "count-voided-lines", to: 21, scope: "table" },
   { name: "mark-emailed-receipts", to: 21, scope: "table" },
   { name: "move-applicant-pledges", to: 21, scope: "table" },
   { name: "copy-former-names", to: 21, scope: "table" },

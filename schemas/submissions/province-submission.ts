@@ -102,6 +102,8 @@ export const ProvinceSubmission = z.object({
   ballots: z.array(z.object({ sessionId: Id, bloc: NonEmptyString })).optional(),
   /** How many entries have an answer. No hash covers it. */
   answeredEntries: NonNegativeInt.optional(),
+  /** How many of its granted lines were refused at their confirmation, or withdrawn. No hash covers it. */
+  voidedEntries: NonNegativeInt.optional(),
   /** The digest of the document's content, which recognises a repeated request to draw it. */
   contentHash: Digest,
   /** The unsigned PDF. A blank one stays blank, because the signed copy is compared with it. */

@@ -1,4 +1,5 @@
 import { buildNoticeMail, formatNoticeReason } from "#functions/platform/mails/notice.mails.ts";
+import { voidedGrantMessages } from "#functions/platform/messages/voided-grant.messages.ts";
 import { getAward, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -53,9 +54,9 @@ export function grantVoidedMail(context: Context, entryId: string, act: Act): Ma
     ...linkDossier(context),
     id: `voided-${entryId}`,
     kind: "award-lost",
-    subject: `Khen thưởng không được xác nhận: ${name}`,
+    subject: `${voidedGrantMessages.vi.label} khen thưởng: ${name}`,
     rowName: name,
-    summary: `${shortAwardName(award).vi} · Không được tính, vì ${act.name} đã từ chối hoặc rút lại việc ghi nhận.${formatNoticeReason(act.reason)}`,
+    summary: `${shortAwardName(award).vi} · ${voidedGrantMessages.vi.label}, vì ${act.name} đã từ chối hoặc rút lại.${formatNoticeReason(act.reason)}`,
     body: `${formatTime(act)}, ${act.name} đã từ chối hoặc rút lại việc ghi nhận ${getAward(award).name.vi}, nên khen thưởng này không được tính.${formatNoticeReason(act.reason)} Nếu có nhầm lẫn, xin liên hệ nơi đã trình khen thưởng để đính chính.`,
   });
 }

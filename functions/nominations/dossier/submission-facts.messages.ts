@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { voidedGrantMessages } from "#functions/platform/messages/voided-grant.messages.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -19,7 +20,7 @@ export const submissionFactMessages = defineMessages({
     notGranted: "Không được khen thưởng trong đợt này",
     grantedNext:
       "Xin chúc mừng! Khen thưởng đã được ghi vào lịch sử của đơn vị, và được tính khi xét điều kiện sau khi người thứ hai xác nhận.",
-    voided: "Khen thưởng không được xác nhận",
+    voided: voidedGrantMessages.vi.label,
     voidedNext: "Việc ghi nhận khen thưởng theo văn bản này đã bị từ chối hoặc rút lại, nên không được tính.",
     voidedWhy: "Xem lý do",
     notGrantedNext: "Đợt sau, đơn vị có thể đề nghị lại bằng hồ sơ mới.",
@@ -46,7 +47,7 @@ export const submissionFactMessages = defineMessages({
     notGranted: "Not granted this time",
     grantedNext:
       "Congratulations! The award is in the unit’s history, and counts for eligibility once a second person has confirmed it.",
-    voided: "The award was not confirmed",
+    voided: voidedGrantMessages.en.label,
     voidedNext: "The record of an award by this document was refused or withdrawn, so it does not count.",
     voidedWhy: "See the reason",
     notGrantedNext: "The unit may nominate again next season, with a new dossier.",

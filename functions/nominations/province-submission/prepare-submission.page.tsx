@@ -16,6 +16,7 @@ import {
   type ProvinceSubmission,
 } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
+import { formatPaperCount } from "./paper-count.rules.ts";
 import type { prepareForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 import { titleOf } from "./submission.page.tsx";
@@ -112,12 +113,12 @@ function TaskSection({ heading, items }: { readonly heading: string; readonly it
 function toSubmissionTask(submission: ProvinceSubmission): TaskListItem {
   const pageContext = usePageContext();
   const { id, kind, addressee, entries, state } = submission;
-  const { dossiers, states } = getSubmissionMessages(pageContext.language, kind);
+  const { states } = getSubmissionMessages(pageContext.language, kind);
   const firstNominee = isBlankPaper(submission) && `${entries[0]?.name}${entries.length > 1 ? ", …" : ""}`;
   const link = {
     title: titleOf({ submission }),
     href: `${pagePathname(pageContext)}/${id}`,
-    hint: [addressee, dossiers(entries.length), firstNominee].filter(Boolean).join(" · "),
+    hint: [addressee, formatPaperCount(submission, pageContext.language), firstNominee].filter(Boolean).join(" · "),
   };
 
   if (state !== "issued") return { ...link, state: "missing", stateLabel: states.unfinished };

@@ -97,7 +97,7 @@ export const pinUploads = (files: readonly DossierFile[], part: SubmissionPart):
 export const hashSubmission = (submission: ProvinceSubmission, sha256: (text: string) => string): string =>
   digestWithout(
     ProvinceSubmission.parse(submission),
-    ["answeredEntries", "renumbered", "renumbering", "state", "version", "wasDrawnBlank"],
+    ["answeredEntries", "renumbered", "renumbering", "state", "version", "voidedEntries", "wasDrawnBlank"],
     sha256,
   );
 

@@ -1,5 +1,6 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { notChosen } from "#functions/platform/messages/not-chosen.messages.ts";
+import { voidedGrantMessages } from "#functions/platform/messages/voided-grant.messages.ts";
 
 /** The export is written in Vietnamese. Its index also explains it in English. */
 export const exportMessages = defineMessages({
@@ -64,7 +65,7 @@ export const exportMessages = defineMessages({
     noMinutes: "chưa có biên bản đã ký",
     meeting: (body: string) => `Hội nghị ${body}`,
     outcomes: { chosen: "Được chọn", "not-chosen": notChosen.vi.label, returned: "Trả lại", waiting: "Chờ phiên sau" },
-    grantStates: { confirmed: "Còn hiệu lực", waiting: "Chờ xác nhận", void: "Đã hủy" },
+    grantStates: { confirmed: "Còn hiệu lực", waiting: "Chờ xác nhận", void: voidedGrantMessages.vi.label },
     revokedBy: (number: string) => `Đã hủy theo Quyết định số ${number}`,
     tables: {
       dossiers: {
@@ -204,7 +205,7 @@ export const exportMessages = defineMessages({
       returned: "Returned",
       waiting: "Waits for another vote",
     },
-    grantStates: { confirmed: "In force", waiting: "Not yet confirmed", void: "Void" },
+    grantStates: { confirmed: "In force", waiting: "Not yet confirmed", void: voidedGrantMessages.en.label },
     revokedBy: (number: string) => `Revoked by decision ${number}`,
     tables: {
       dossiers: {

@@ -1,4 +1,5 @@
 import type { Child } from "hono/jsx";
+import { formatPaperCount } from "#functions/nominations/province-submission/paper-count.rules.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import { titleOf } from "#functions/nominations/province-submission/submission.page.tsx";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
@@ -107,14 +108,14 @@ function Papers({ season, papers }: SeasonView) {
   const { language, viewer } = usePageContext();
   const messages = progressMessages[language];
   const items = papers.map((submission) => {
-    const { dossiers, states } = getSubmissionMessages(language, submission.kind);
+    const { states } = getSubmissionMessages(language, submission.kind);
     const awaited = countAwaitedEntries([submission]);
     const settled = submission.kind === "proposal" && submission.state === "issued" ? states.answered : states.sent;
     const standing = awaited > 0 ? messages.answer.awaited(awaited) : settled;
     return {
       href: mayOpenPapers(season, viewer) ? routes.submission(submission.id) : undefined,
       title: titleOf({ submission }),
-      hint: [submission.addressee, dossiers(submission.entries.length), standing].filter(Boolean).join(" · "),
+      hint: [submission.addressee, formatPaperCount(submission, language), standing].filter(Boolean).join(" · "),
     };
   });
   return <RecordsCard title={messages.papers} items={items} next={undefined} parameter="papers" />;

@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { voidedGrantMessages } from "#functions/platform/messages/voided-grant.messages.ts";
 import { withCount } from "#schemas/values/plural.ts";
 
 export const registerMessages = defineMessages({
@@ -32,7 +33,12 @@ export const registerMessages = defineMessages({
       "Thu hồi theo quyết định",
       "Đính chính, sửa đổi",
     ],
-    states: { held: "Còn hiệu lực", unconfirmed: "Chờ xác nhận", revoked: "Đã bị thu hồi", withdrawn: "Đã rút" },
+    states: {
+      held: "Còn hiệu lực",
+      unconfirmed: "Chờ xác nhận",
+      revoked: "Đã bị thu hồi",
+      withdrawn: voidedGrantMessages.vi.label,
+    },
     revokedBy: (citation: string) => `theo Quyết định số ${citation}`,
     cut: (count: number) => `Bảng dừng ở ${count} dòng đầu. Xin tải theo từng tỉnh để có đủ.`,
     amended: "Còn hiệu lực, đã được đính chính hoặc sửa đổi",
@@ -70,7 +76,12 @@ export const registerMessages = defineMessages({
       "Revoked by decision",
       "Corrections and changes",
     ],
-    states: { held: "In force", unconfirmed: "Awaits confirmation", revoked: "Revoked", withdrawn: "Withdrawn" },
+    states: {
+      held: "In force",
+      unconfirmed: "Awaits confirmation",
+      revoked: "Revoked",
+      withdrawn: voidedGrantMessages.en.label,
+    },
     revokedBy: (citation) => `by decision ${citation}`,
     cut: (count) => `The table stops after ${withCount(count, "row")}. Download each province to get them all.`,
     amended: "In force, corrected or changed",

@@ -130,7 +130,7 @@ it("no longer shows a nomination as granted once its entry is refused", async ()
 
   await refuse(entryId);
   const page = await read();
-  const voided = "Khen thưởng không được xác nhận";
+  const voided = "Đã hủy ghi nhận";
   expect(page.text).toContain(voided);
   expect(page.text).not.toContain("Xin chúc mừng");
   expect(page.links.map(({ href }) => href)).toContain(`/earlier-awards/${entryId}`);

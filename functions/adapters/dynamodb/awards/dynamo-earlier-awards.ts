@@ -1,4 +1,4 @@
-import type { EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
+import type { CorrectionEffects, EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { earlierAwardDigest } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -8,7 +8,7 @@ import { keys, sha256Hex } from "../keys.ts";
 import { buildFollowUpWrite } from "../messaging/dynamo-follow-ups.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { prepareNominationSave } from "../nominations/nomination-writes.ts";
-import { buildAnswerWrite, buildNumberChangeWrites, rowKey } from "../nominations/submission-writes.ts";
+import { buildAnswerWrite, buildNumberChangeWrites, rowKey, submissionKey } from "../nominations/submission-writes.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 import { writeWithSeatLog } from "../seats/dynamo-seat-log.ts";
 import type { TableWrite } from "../table-writes.ts";
@@ -98,7 +98,7 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
         ...(nextInLine ? await buildWrites(table, nextInLine) : []),
         ...(replaced ? await buildWrites(table, replaced) : []),
         ...(answer ? [buildAnswerWrite(answer)] : []),
-        ...(paper ? buildNumberChangeWrites([paper]) : []),
+        ...buildPaperWrites(entry, correction),
         // A decision's change of number has this follow-up already, and a transaction writes a row only once.
         ...(answer?.formerPaper && !paper
           ? [buildFollowUpWrite({ kind: "recorded-paper", recordId: answer.submissionId, at })]
@@ -114,6 +114,21 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
     await writeWithSeatLog(table, () => Promise.resolve(change), precondition, []);
   },
 });
+
+/** Builds the changes of an entry's paper: its number, and its count of voided lines. */
+function buildPaperWrites(entry: EarlierAward, { paper, isRegrant }: Partial<CorrectionEffects> = {}): TableWrite[] {
+  const change = (isVoided(entry) ? 1 : 0) - (isRegrant ? 1 : 0);
+  if (paper) {
+    const { after } = paper;
+    const counted = change === 0 ? after : { ...after, voidedEntries: (after.voidedEntries ?? 0) + change };
+    return buildNumberChangeWrites([{ ...paper, after: counted }]);
+  }
+
+  const id = entry.source?.submissionId;
+  if (id === undefined || change === 0) return [];
+  // The next version fails a save of the whole paper that was read before this.
+  return [{ at: submissionKey(id), set: { id }, add: { voidedEntries: change, version: 1 }, when: "present" }];
+}
 
 async function buildWrites(table: WorkTable, entry: EarlierAward): Promise<TableWrite[]> {
   const { id, organisationId, state, version, source, listed, entered, sent = entered } = entry;

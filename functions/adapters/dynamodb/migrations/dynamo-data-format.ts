@@ -19,6 +19,7 @@ import { listKeyExpiries } from "./list-key-expiries.ts";
 import { listOpenQuestions } from "./list-open-questions.ts";
 import { numberNominations } from "./number-nominations.ts";
 import { copyFormerNames } from "./papers/copy-former-names.ts";
+import { countVoidedLines } from "./papers/count-voided-lines.ts";
 import { markBlankPapers } from "./papers/mark-blank-papers.ts";
 import { indexPhones } from "./registry/index-phones.ts";
 import { linkLoadedMergers } from "./registry/link-loaded-mergers.ts";
@@ -83,6 +84,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "rekey-queues": indexNominations,
   "recount-pauses": countOpenNominations,
   "copy-former-names": copyFormerNames,
+  "count-voided-lines": countVoidedLines,
   "mark-emailed-receipts": markEmailedReceipts,
   "move-applicant-pledges": moveApplicantPledges,
 };

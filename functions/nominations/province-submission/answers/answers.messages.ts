@@ -21,7 +21,6 @@ export const answerMessages = defineMessages({
     summary: (granted: number, refused: number, left: number) =>
       `${granted} được khen thưởng, ${refused} không được khen thưởng${left > 0 ? `, ${left} không ghi khen thưởng` : ""}`,
     notGranted: "không được khen thưởng",
-    voided: "không được khen thưởng (đã rút lại hoặc không được xác nhận)",
     noEntry: "không ghi khen thưởng",
     noEntryTitle: "Có tên không được ghi khen thưởng",
     noEntryWhy:
@@ -103,7 +102,6 @@ export const answerMessages = defineMessages({
     summary: (granted, refused, left) =>
       `${granted} granted, ${refused} not granted${left > 0 ? `, ${left} with no award entered` : ""}`,
     notGranted: "not granted",
-    voided: "not granted (withdrawn, or not confirmed)",
     noEntry: "no award entered",
     noEntryTitle: "Some names get no award entry",
     noEntryWhy:

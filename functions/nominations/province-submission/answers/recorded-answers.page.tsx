@@ -2,6 +2,7 @@ import { FileList, FileRow } from "#functions/platform/components/documents/file
 import { Fold } from "#functions/platform/components/fold.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { voidedGrantMessages } from "#functions/platform/messages/voided-grant.messages.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
@@ -43,7 +44,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
   };
   const describe = (line: AnsweredLine) => {
     const state = lineAwardState(line, voidedIds);
-    if (state === "voided") return `${label(line)}: ${messages.voided}`;
+    if (state === "voided") return `${label(line)}: ${voidedGrantMessages[language].label}`;
     const refusal = state === "left" ? messages.noEntry : messages.notGranted;
     return `${label(line)}: ${line.granted ? getAward(line.granted.award).name[language] : refusal}`;
   };

@@ -5,10 +5,13 @@ import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.
 import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
+import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { sum } from "#schemas/values/sum.ts";
 import { readTable } from "#test/journeys/export/exported-files.ts";
 import { type Act, testActsAgainstReaders, type Total } from "#test/support/acts-and-readers.ts";
+import { readDailyEmail } from "#test/support/daily-email.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import {
   type Followed,
   listProvinceReaders,
@@ -25,14 +28,8 @@ type Kind = "decision" | "proposal";
 const names = ["Lê Văn Anh", "Phan Bảy", "Phan Chín", "Phan Dần"];
 const codes = { decision: "QĐ-LMHTX", proposal: "QĐ-UBND" };
 
-/** How the readers say that a recorded grant was withdrawn. */
-const withdrawn = [
-  "Khen thưởng không được xác nhận",
-  "Đã rút",
-  "Đã hủy",
-  "Ghi nhầm là được khen",
-  "Không được tính, vì",
-];
+/** Every page and email says this of a recorded grant that was withdrawn. */
+const withdrawn = ["Đã hủy ghi nhận"];
 
 async function fileAndGrant(kind: Kind): Promise<Followed> {
   const world = await createProvinceWorld();
@@ -99,6 +96,18 @@ const commonTotals: Total<Followed>[] = [
     return rows.filter((row) => row["Hiệu lực"] === "Còn hiệu lực").length;
   }),
   {
+    name: "the daily email, with all the news so far,",
+    count: async ({ deps, ids }, held) => {
+      const text = await readDailyEmail(deps, "hoa");
+      const { name } = awardStanding((await deps.nominations.find(ids[0]!))!);
+      const granted = [...text.matchAll(/(Lê Văn \S+) \(Kế toán\)/gu)].map((match) => match[1]);
+      return {
+        actual: { granted, tellsOfLostCorrection: held === 0 && /Lê Văn \S+\W+Đính chính/u.test(text) },
+        expected: { granted: held === 1 ? [name] : [], tellsOfLostCorrection: false },
+      };
+    },
+  },
+  {
     name: "verify",
     count: async ({ deps, ids }) => {
       const { records } = await loadNominationRecords(deps, ids);
@@ -113,20 +122,27 @@ const commonTotals: Total<Followed>[] = [
   },
 ];
 
-const totals: Record<Kind, Total<Followed>> = {
-  decision: standing("the certificates' count", async (world) => (await loadCertificates(world)).holders.length),
-  proposal: {
-    name: "the report's proposed against all their outcomes",
-    count: async (world, held) => {
-      const cells = await readReport(world);
-      const first = cells.indexOf("Cộng", cells.indexOf("Chờ trả lời")) + 1;
-      const [proposed, ...outcomes] = cells.slice(first, first + 4).map(Number);
-      return {
-        actual: { proposed, accountedFor: sum(outcomes), outcomes },
-        expected: { proposed: 4, accountedFor: 4, outcomes: [1 + held, 2 - held, 1] },
-      };
+const totals: Record<Kind, Total<Followed>[]> = {
+  decision: [
+    standing("the certificates' count", async (world) => (await loadCertificates(world)).holders.length),
+    standing("the count in the list of papers", async ({ deps }) =>
+      readNumber(parsePage(await deps.request("lan", "")).text, /(\d+) giấy khen/u),
+    ),
+  ],
+  proposal: [
+    {
+      name: "the report's proposed against all their outcomes",
+      count: async (world, held) => {
+        const cells = await readReport(world);
+        const first = cells.indexOf("Cộng", cells.indexOf("Chờ trả lời")) + 1;
+        const [proposed, ...outcomes] = cells.slice(first, first + 4).map(Number);
+        return {
+          actual: { proposed, accountedFor: sum(outcomes), outcomes },
+          expected: { proposed: 4, accountedFor: 4, outcomes: [1 + held, 2 - held, 1] },
+        };
+      },
     },
-  },
+  ],
 };
 
 describe.each<Kind>(["decision", "proposal"])("an award by a province's %s", (kind) => {
@@ -140,6 +156,6 @@ describe.each<Kind>(["decision", "proposal"])("an award by a province's %s", (ki
     getWorld: () => world,
     acts: listActs(kind),
     readers: listProvinceReaders(kind),
-    totals: [...commonTotals, totals[kind]],
+    totals: [...commonTotals, ...totals[kind]],
   });
 });

@@ -113,9 +113,11 @@ export function listProvinceReaders(kind: "decision" | "proposal"): Reader<Follo
     citing("the paper's page", line, readPaperPage),
     ...(kind === "decision" ? [certificates] : []),
     omitting("the yearly report", line, async (world) => ownRow(world, await readReport(world))),
-    citing("the entry's page", line, async ({ deps, paperId, findEntryId }) =>
-      readPage(showEntry(deps, ask("hoa", "", { id: await findEntryId(paperId, 0) }))),
-    ),
+    citing("the entry's page", line, async ({ deps, paperId, findEntryId }) => {
+      const text = await readPage(showEntry(deps, ask("hoa", "", { id: await findEntryId(paperId, 0) })));
+      // Its list of former names says itself that each was corrected.
+      return text.replaceAll(/“[^”]+” đã sửa thành/gu, "");
+    }),
     citing("the unit's earlier awards", ["name"], ({ deps }) =>
       readPage(enterAward(deps, ask("hoa", "", { unit: unitId }))),
     ),
@@ -123,7 +125,7 @@ export function listProvinceReaders(kind: "decision" | "proposal"): Reader<Follo
       const awards = await world.deps.registry.listPastAwards(unitId);
       return ownRow(
         world,
-        awards.map((award) => JSON.stringify(award)),
+        awards.map(({ formerNames: _formerNames, ...award }) => JSON.stringify(award)),
       );
     }),
     omitting("the awards that a later report is filled with", ["number"], async (world) => {

@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { countVoidedLines } from "#functions/adapters/dynamodb/migrations/papers/count-voided-lines.ts";
 import { markBlankPapers } from "#functions/adapters/dynamodb/migrations/papers/mark-blank-papers.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
@@ -106,6 +107,18 @@ describe("a decision's number", () => {
     const page = parsePage(await withoutWrites(deps, () => world.enterCorrection(paperId, 0, { number: "614/QĐ-LM" })));
     expect([page.status, page.text]).toEqual([422, expect.stringContaining("in sẵn ký hiệu")]);
     expect((await world.enterCorrection(paperId, 0, { number: "641/QĐ-LMHTX" })).status).toBe(303);
+  });
+
+  it.each([{}, { number: "641" }])("counts a withdrawn line again once it is corrected with %j", async (changes) => {
+    const countVoided = async () => (await findPaper()).voidedEntries;
+    await world.answer("desk", await world.findEntryId(paperId, 0), "refuse");
+    const { voidedEntries: counted, ...older } = await findPaper();
+    await deps.submissions.save(older);
+    await countVoidedLines({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
+    expect([counted, await countVoided()]).toEqual([1, 1]);
+
+    await world.correct(paperId, 0, changes);
+    expect([await countVoided(), await listDifferences()]).toEqual([0, []]);
   });
 
   it("heads the paper in the export", async () => {
