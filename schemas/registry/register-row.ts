@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { EarlierAward } from "../earlier-awards/earlier-award.ts";
+import { CertificateWording } from "../submissions/certificate-wording.ts";
 import { PastAward } from "./registry.ts";
 
 /** What the register shows of an entry. Its scan and its history are most of its size. */
@@ -16,7 +17,7 @@ export const ListedEntry = EarlierAward.pick({
   issuer: true,
   state: true,
   isInRegistryFile: true,
-});
+}).extend({ corrects: CertificateWording.pick({ position: true }).optional() });
 export type ListedEntry = z.infer<typeof ListedEntry>;
 
 /** Stands for the province of the national Alliance's own units, wherever they are based. */

@@ -18,6 +18,7 @@ import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-
 import { buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { compareAlliances, compareNames } from "#schemas/values/name-order.ts";
+import { loadUnmarkedPosts } from "./load-unmarked-posts.ts";
 import { registerMessages } from "./register.messages.ts";
 import type { RegisterView } from "./register.page.tsx";
 import { listOpenProvinces, listProvinces, listReviewedIds, toRegisterLines } from "./register.rules.ts";
@@ -35,8 +36,15 @@ export async function loadRegister(deps: RegisterDeps, request: RegisterRequest,
     throw new NotFound("The viewer may see the register only by year");
 
   const [{ rows, ...view }, alliances] = await Promise.all([load(deps, request, slice), deps.registry.listAlliances()]);
-  const units = await deps.registry.findOrganisations([...new Set(rows.items.map((row) => row.organisationId))]);
-  return { ...view, lines: toRegisterLines(rows.items, units, listOpenProvinces(viewer, alliances)), next: rows.next };
+  const [units, posts] = await Promise.all([
+    deps.registry.findOrganisations([...new Set(rows.items.map((row) => row.organisationId))]),
+    loadUnmarkedPosts(deps, rows.items),
+  ]);
+  return {
+    ...view,
+    lines: toRegisterLines(rows.items, units, listOpenProvinces(viewer, alliances), posts),
+    next: rows.next,
+  };
 }
 
 function selectViewLoader(query: URLSearchParams): typeof loadYearView {

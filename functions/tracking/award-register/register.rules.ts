@@ -23,7 +23,8 @@ import { registerMessages } from "./register.messages.ts";
 
 export type RegisterLine = AwardStanding<RowAwardState, string> & {
   readonly kind: NomineeKind;
-  readonly namesake: string | undefined;
+  /** The post that tells her from a namesake, as it reads today. */
+  readonly post: string | undefined;
   readonly year: number;
   readonly unitName: string;
   readonly province: string;
@@ -51,6 +52,7 @@ export function toRegisterLines(
   rows: readonly RegisterRow[],
   units: readonly Organisation[],
   openProvinces: readonly string[] | undefined,
+  unmarkedPosts: ReadonlyMap<string, string | undefined> = new Map(),
 ): RegisterLine[] {
   const unitsById = new Map(units.map((unit) => [unit.id, unit]));
   const mayOpen = (province: string) => openProvinces?.includes(province) ?? true;
@@ -59,9 +61,10 @@ export function toRegisterLines(
     const unit = unitsById.get(row.organisationId);
     const unitProvince = getRegisterProvince(unit);
     const standing = awardRowStanding(row);
-    const { namesake, year, listedUnder: province = unitProvince, organisationId } = row;
+    const { year, listedUnder: province = unitProvince, organisationId } = row;
     const kind = getNomineeKind(row, unit);
-    const line = { ...standing, kind, namesake, year, province, unitName: unit?.name ?? organisationId };
+    const post = findPost(row, unmarkedPosts);
+    const line = { ...standing, kind, post, year, province, unitName: unit?.name ?? organisationId };
 
     if ("issuer" in row) {
       const href = mayOpen(unitProvince) ? routes.earlierAward(row.id) : undefined;
@@ -78,6 +81,14 @@ export function toRegisterLines(
 
     return { ...amended, href: undefined, paperHref: decidedHere ? findVerifyPath(standing) : undefined };
   });
+}
+
+/** A namesake's mark is her post at the time, and stays when the post is corrected. */
+function findPost(row: RegisterRow, unmarkedPosts: ReadonlyMap<string, string | undefined>): string | undefined {
+  const { namesake } = row;
+  if ("issuer" in row) return namesake && (row.corrects?.position ?? namesake);
+  if (namesake === undefined) return row.dossier && unmarkedPosts.get(row.dossier.id);
+  return row.amendedLine?.kind?.to ?? namesake;
 }
 
 export function getNomineeKind(row: RegisterRow, unit: Organisation | undefined): NomineeKind {
@@ -97,8 +108,7 @@ function findVerifyPath({ paper }: Pick<RegisterLine, "paper">): string | undefi
 export const labelProvince = (province: string, language: Language): string =>
   province === nationalProvince ? registerMessages[language].national : province;
 
-export const labelAwardee = ({ name, namesake }: RegisterLine): string =>
-  namesake === undefined ? name : `${name} (${namesake})`;
+export const labelAwardee = ({ name, post }: RegisterLine): string => (post === undefined ? name : `${name} (${post})`);
 
 export function buildRegisterSheet(
   lines: readonly RegisterLine[],
