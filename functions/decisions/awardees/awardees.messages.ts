@@ -24,6 +24,17 @@ export const awardeeMessages = defineMessages({
     deducted: (amount: string, source: string) => `Đã trừ ${amount} được thưởng cho cùng năm theo ${source}`,
     deductedInAll: (amount: string) => `đã trừ ${amount} được thưởng theo danh hiệu khác của cùng năm`,
     beforeDeductions: "chưa trừ tiền đã thưởng theo danh hiệu khác của cùng năm; số phải chi ghi trong danh sách Excel",
+    recovery: {
+      total: (amount: string) => `Tiền thưởng cần thu hồi, nếu đã chi đủ: ${amount}`,
+      reduced: (name: string, amount: string, stated: string) =>
+        `${name}: thu hồi ${amount}, không phải ${stated} như quyết định khen thưởng ghi.`,
+      keeps: (amount: string, number: string) =>
+        `Phần ${amount} được giữ lại cho danh hiệu cùng năm theo Quyết định số ${number}, và không chi lại.`,
+      whole: "Mỗi trường hợp trả lại đủ số tiền mà quyết định khen thưởng ghi.",
+      othersWhole: "Các trường hợp khác trả lại đủ số tiền mà quyết định khen thưởng ghi.",
+      tooMany:
+        "Danh sách quá dài để tính số tiền thu hồi ở đây. Ai còn danh hiệu khác của cùng năm thì được giữ tiền thưởng của danh hiệu đó, và chỉ trả lại phần chênh lệch",
+    },
     noPrize: "Không có: sổ căn cứ pháp lý không ghi tiền thưởng cho hình thức khen thưởng này.",
     unconfirmed: "Không có số tiền: khi ký, mức thưởng của hình thức khen thưởng này chưa được xác nhận.",
   },
@@ -42,6 +53,17 @@ export const awardeeMessages = defineMessages({
     deducted: (amount, source) => `Less ${amount}, given for the same year by ${source}`,
     deductedInAll: (amount) => `after deducting ${amount}, given for other titles of the same year`,
     beforeDeductions: "before deducting prizes for other titles of the same year; the Excel list has the sum to pay",
+    recovery: {
+      total: (amount) => `Prize money to recover, if it was paid in full: ${amount}`,
+      reduced: (name, amount, stated) =>
+        `${name}: recover ${amount}, not the ${stated} that the award’s decision names.`,
+      keeps: (amount, number) =>
+        `The other ${amount} stay for that year’s title by decision ${number}, and are not paid again.`,
+      whole: "Each returns the whole prize that the award’s decision names.",
+      othersWhole: "The others return the whole prize that the award’s decision names.",
+      tooMany:
+        "The list is too long to work out the sum to recover here. Whoever holds another title of that year keeps its prize, and returns only the difference",
+    },
     noPrize: "None: the legal register gives this award no prize money.",
     unconfirmed: "No amount: this award’s prize was not confirmed when the decision was signed.",
   },

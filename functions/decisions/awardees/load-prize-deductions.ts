@@ -12,6 +12,7 @@ import {
   listRivalTitles,
   type PrizeDeductions,
 } from "./prize-deductions.rules.ts";
+import { findPrizeRecovery, type OtherTitle, type PrizeRecovery } from "./prize-recovery.rules.ts";
 import {
   mapOpenNames,
   mapTitleHistories,
@@ -76,6 +77,48 @@ export async function loadPrizeDeductions(
       const deduction = findPrizeDeduction(decision, awardee, ownRivals);
       return deduction ? [[awardee.nominationId, deduction] as const] : [];
     }),
+  );
+}
+
+/** Loads what a revocation takes back from each of its awardees. Empty for any other decision, or without prizes. */
+export async function loadPrizeRecoveries(
+  deps: DeductionDeps,
+  revocation: Decision,
+): Promise<PrizeRecovery[] | "too-many"> {
+  const { amends, cancelled, awardees } = revocation;
+  const original = amends?.act === "revoke" && !cancelled ? await deps.decisions.find(amends.decisionId) : undefined;
+  if (!original) return [];
+  if (mayDeduct(original) && !(await fitsPage(deps, { ...original, awardees }))) return "too-many";
+
+  const others = mayDeduct(original) ? await loadOtherTitles(deps, original, awardees) : undefined;
+  return awardees.flatMap((awardee, index) => {
+    const recovery = findPrizeRecovery({ original, revocation }, awardee, others?.get(awardee.nominationId) ?? []);
+    return recovery ? { ...recovery, name: amends?.lines[index]?.name ?? awardee.nominee.name } : [];
+  });
+}
+
+/** Loads these awardees' other titles of a decision's year, also the revoked ones, by nomination id. */
+async function loadOtherTitles(
+  deps: DeductionDeps,
+  original: Decision,
+  awardees: readonly Awardee[],
+): Promise<ReadonlyMap<Id, OtherTitle[]>> {
+  const histories = mapTitleHistories(original, await loadYearTitles(deps, original, awardees));
+  const listDossiers = ({ nominationId }: Awardee) =>
+    (histories.get(nominationId) ?? []).flatMap(({ dossier }) =>
+      dossier && dossier.decisionId !== original.id ? dossier : [],
+    );
+  const ids = new Set(awardees.flatMap(listDossiers).map(({ decisionId }) => decisionId));
+  const found = await mapInBatches([...ids], (id) => deps.decisions.find(id));
+
+  return new Map(
+    awardees.map((awardee) => [
+      awardee.nominationId,
+      listDossiers(awardee).flatMap(({ id: nominationId, decisionId }) => {
+        const decision = found.find((one) => one?.id === decisionId);
+        return decision && grantsAwards(decision) ? { decision, nominationId } : [];
+      }),
+    ]),
   );
 }
 

@@ -1,10 +1,6 @@
-import {
-  FormerNameList,
-  type ListedFormerName,
-  OpenNamesNotice,
-} from "#functions/nominations/former-names/former-names.page.tsx";
-import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
+import { OpenNamesNotice } from "#functions/nominations/former-names/former-names.page.tsx";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
+import type { WaitingRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import type { Interruption } from "#functions/nominations/turn/interruption.rules.ts";
 import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -14,34 +10,28 @@ import type { UnreachedRecipient } from "#functions/platform/mails/unreached.rul
 import { unsentMessages } from "#functions/platform/mails/unsent.messages.ts";
 import { formatDeadline } from "#functions/platform/messages/deadline.messages.ts";
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
-import type { ListPage } from "#functions/platform/numbered-pages/paging.rules.ts";
-import type { Awardee, Decision } from "#schemas/decision.ts";
-import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
-import type { DecisionDocument } from "#schemas/documents/document.ts";
+import type { Decision } from "#schemas/decision.ts";
 import type { LegalRowOf } from "#schemas/law/legal-register.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { CurrentAwardeeLine } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
-import { decisionLegalStatus } from "../archive/legal-status.rules.ts";
-import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
+import { type PrizeRecoveries, PrizeRecoveryNotice } from "../awardees/prize-recovery.page.tsx";
 import { AwardeeConcernsCard, RedraftNotice } from "../concerns/awardee-concerns.page.tsx";
 import type { AwardeeConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { CorrectedNamesNotice } from "../document/corrected-names.page.tsx";
 import { decisionCaption, formatCancellationReason } from "../document/decision-names.rules.ts";
-import { DecisionText } from "../document/decision-text.page.tsx";
 import { DraftText } from "../document/draft-text.page.tsx";
+import { WaitingRenumberingsNotice } from "../document/waiting-renumberings.page.tsx";
 import { SigningHoldNotice } from "../external/hold-notice.page.tsx";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import type { SignerReminderRefusal } from "../sign/signature-work.rules.ts";
-import { formatSigner } from "../sign/signer.rules.ts";
-import { FollowedNotice, IssuedBy } from "../verify/verdict.page.tsx";
-import { AwardeeList, type FollowingAmendment } from "./awardee-list.page.tsx";
-import { AmendingActions, DraftActions, listIssuedActions } from "./decision-actions.page.tsx";
+import { AwardeeList } from "./awardee-list.page.tsx";
+import { DraftActions, listIssuedActions } from "./decision-actions.page.tsx";
 import { DecisionFacts } from "./decision-facts.page.tsx";
 import { DecisionHistory } from "./decision-history.page.tsx";
 import { decisionDetailMessages } from "./decision.messages.ts";
 import { decisionListMessages } from "./decisions.messages.ts";
+import { IssuedDecision, type IssuedView } from "./issued-decision.page.tsx";
 import { SpellingNotice } from "./spelling-notice.page.tsx";
 
 /**
@@ -50,9 +40,7 @@ import { SpellingNotice } from "./spelling-notice.page.tsx";
  */
 export type DecisionNotice = keyof typeof decisionDetailMessages.vi.notices;
 
-type DecisionView = {
-  readonly decision: Decision;
-  readonly paper: DecisionDocument | undefined;
+type DecisionView = IssuedView & {
   /** Who must act on a draft, and by when. */
   readonly step: Pick<Interruption, "deadline" | "seats">;
   /** Why the signer cannot be reminded now. */
@@ -61,21 +49,11 @@ type DecisionView = {
   readonly hasStandIn?: boolean;
   readonly mayCancel: boolean;
   readonly lacksPrize: boolean;
-  readonly salary: BaseSalary | undefined;
-  readonly deductions: PrizeDeductions | undefined;
-  readonly formerNames: readonly ListedFormerName[];
+  readonly recoveries: PrizeRecoveries;
+  readonly renumberings: readonly WaitingRenumbering[];
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly certificateExpiresAt?: Instant | undefined;
-  readonly replacement?: ReplacementProgress | undefined;
-  readonly subject: string;
   readonly season: string;
-  /** It has at least the lines of `awardeePage`. */
-  readonly lines: readonly CurrentAwardeeLine[];
-  readonly awardeePage: ListPage<Awardee>;
-  /** Of an issued amendment: the later ones that concern its awardees. */
-  readonly followedBy: readonly FollowingAmendment[];
-  /** The provincial alliances among the awardees' units. */
-  readonly allianceIds: readonly string[];
   /** Name of the signer; undefined if no seat holder is eligible. */
   readonly signer: string | undefined;
   readonly listed: readonly AwardeeConcerns[];
@@ -129,6 +107,8 @@ export function DecisionPage(view: DecisionView) {
       )}
       <UndeliveredMailNotices decision={decision} unreached={view.unreached} />
       <OpenNamesNotice names={view.formerNames} />
+      <WaitingRenumberingsNotice waiting={view.renumberings} reader="desk" />
+      <PrizeRecoveryNotice recoveries={view.recoveries} />
       {view.lacksPrize && <UnconfirmedPrizeNotice />}
       {view.listed.length === 0 && <CorrectedNamesNotice decision={decision} />}
       <UnconfirmedTextsNotice texts={view.unconfirmedTexts} />
@@ -188,75 +168,6 @@ function SignerAndDeadline({ decision, signer, step }: DecisionView) {
   const due = formatDeadline(step.deadline.due, pageContext);
   if (decision.state === "signing") return <p>{`${messages.stepDue}: ${due}`}</p>;
   return decision.state === "waiting" ? <p>{`${signer ?? messages.noSigner} · ${messages.due}: ${due}`}</p> : null;
-}
-
-function IssuedDecision(view: DecisionView) {
-  const { decision, subject, paper, lines, allianceIds, replacement } = view;
-  return (
-    <div class={paper && "beside verified"}>
-      <div class="card verdict">
-        <div class="band">
-          <Standing {...view} />
-        </div>
-        <div class="gist glance">
-          <h2 lang="vi">{subject}</h2>
-          <DecisionFacts {...view} />
-        </div>
-      </div>
-      {paper && (
-        <div class="miniature">
-          <DecisionText paper={paper} />
-        </div>
-      )}
-      <div>
-        <AwardeeList
-          decision={decision}
-          lines={lines}
-          page={view.awardeePage}
-          allianceIds={allianceIds}
-          followedBy={view.followedBy}
-        />
-        <FormerNameList names={view.formerNames} />
-        <DecisionHistory decision={decision} replacement={replacement} />
-        <AmendingActions decision={decision} />
-      </div>
-    </div>
-  );
-}
-
-const standingKinds = {
-  "in-force": "done",
-  amended: "warning",
-  "partly-revoked": "problem",
-  revoked: "problem",
-} as const;
-
-function Standing({ decision, followedBy, lines }: DecisionView) {
-  const { language } = usePageContext();
-  const { state, date, approval, signedCopy } = decision;
-  const issuedBy = approval && date !== undefined && (
-    <IssuedBy
-      facts={{ date, signer: formatSigner(approval), ...(signedCopy && { signedExternally: signedCopy.kind }) }}
-    />
-  );
-  if (followedBy.length > 0) {
-    return (
-      <FollowedNotice followedBy={followedBy} lines={lines}>
-        {issuedBy}
-      </FollowedNotice>
-    );
-  }
-
-  const status = decisionLegalStatus(decision);
-  const title =
-    state === "published"
-      ? decisionDetailMessages[language].standings[status]
-      : decisionListMessages[language].states[state];
-  return (
-    <Notice kind={standingKinds[status]} title={title}>
-      {issuedBy}
-    </Notice>
-  );
 }
 
 type UndeliveredProps = { readonly decision: Decision; readonly unreached: readonly UnreachedRecipient[] };

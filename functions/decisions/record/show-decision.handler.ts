@@ -16,12 +16,13 @@ import { withOnlyAwardees } from "#schemas/rules/decisions/awardee-lines.rules.t
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadFormerNames } from "../amend/former-names.ts";
 import { decisionLegalStatus, isMiniatureFaithful } from "../archive/legal-status.rules.ts";
-import { loadDeductionsWithinBudget } from "../awardees/load-prize-deductions.ts";
+import { loadDeductionsWithinBudget, loadPrizeRecoveries } from "../awardees/load-prize-deductions.ts";
 import { findOwnAmendedCase } from "../cancel/find-own-amended-case.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision, composeIssuedDecision } from "../document/compose-decision.ts";
 import { decisionSubject } from "../document/decision-names.rules.ts";
 import { loadCurrentText, loadPrizeSalary, loadUnconfirmedLaw } from "../document/load-draft.ts";
+import { loadWaitingRenumberings } from "../document/load-waiting-renumberings.ts";
 import { isUnsigned } from "../external/signing.rules.ts";
 import { loadCurrentList, toSigner } from "../sign/approve-decision.ts";
 import { loadEligibleSigners } from "../sign/ask-signer.ts";
@@ -42,6 +43,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.sessions,
+  providers.submissions,
 ];
 
 const awardeesPerPage = 100;
@@ -90,6 +92,8 @@ export async function showDecision(
     ...unconfirmedLaw,
     salary: await loadPrizeSalary(deps, current),
     deductions: await loadDeductionsWithinBudget(deps, current),
+    recoveries: await loadPrizeRecoveries(deps, decision),
+    renumberings: await loadWaitingRenumberings(deps, current),
     formerNames: await loadFormerNames(deps, decision),
     listed,
     certificateExpiresAt,

@@ -1,17 +1,23 @@
+import { toRenumberingKey } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadLateRequests } from "#functions/votes/ballot/requests/late-requests.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import { loadPrizeRecoveries } from "../awardees/load-prize-deductions.ts";
 import { serializeGraveConcerns } from "../concerns/awardee-concerns.rules.ts";
 import { loadAwardeeConcerns } from "../concerns/load-awardee-concerns.ts";
 import { composeDecision } from "../document/compose-decision.ts";
+import { loadWaitingRenumberings } from "../document/load-waiting-renumberings.ts";
 import { findSigningObstacles } from "../document/spelling.rules.ts";
 import type { SignableDecision } from "./approve-decision.ts";
 import { fingerprintDraft } from "./draft-fingerprint.rules.ts";
 import type { Signer } from "./signer.rules.ts";
 
-type DraftDeps = Pick<Deps, "clock" | "hasher" | "nominations" | "passkeys" | "publicUrl" | "registry" | "sessions">;
+type DraftDeps = Pick<
+  Deps,
+  "clock" | "decisions" | "hasher" | "nominations" | "passkeys" | "publicUrl" | "registry" | "sessions" | "submissions"
+>;
 
 /** What every page behind a signing link shows beside the decision. */
 export type SigningContext = {
@@ -50,10 +56,27 @@ export async function prepareDraftToSign(
   const unprintable = findSigningObstacles(decision, paper);
 
   const listed = await loadAwardeeConcerns(deps, decision, { conflicting, isRefreshed });
-  const concernsShown = deps.hasher(serializeGraveConcerns(listed));
+  const renumberings = await loadWaitingRenumberings(deps, decision);
+  const renumberingKeys = renumberings.map(
+    ({ paper: { id }, renumbering }) => `${id} ${toRenumberingKey(renumbering)}`,
+  );
+  const concernsShown = deps.hasher([serializeGraveConcerns(listed), ...renumberingKeys].join("\n"));
 
+  const recoveries = await loadPrizeRecoveries(deps, decision);
   const proof = await loadPasskeyRequest(deps, pending, fingerprint?.digest ?? "");
-  return { pending, session, lateRequests, paper, fingerprint, unprintable, listed, concernsShown, proof };
+  return {
+    pending,
+    session,
+    lateRequests,
+    paper,
+    fingerprint,
+    unprintable,
+    listed,
+    renumberings,
+    recoveries,
+    concernsShown,
+    proof,
+  };
 }
 
 /** The challenge covers the draft's digest, so a passkey signs only that text. Undefined if the signer has no passkey. */

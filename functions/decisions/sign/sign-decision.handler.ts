@@ -58,6 +58,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.sessions,
+  providers.submissions,
 ];
 
 type SignDeps = DepsFrom<typeof dependencies>;

@@ -1,6 +1,7 @@
 import { ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
 import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
+import type { WaitingRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { ChoiceButton } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
@@ -30,11 +31,13 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { UnprintableText } from "#schemas/values/printable.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import type { PrizeDeductions } from "../awardees/prize-deductions.rules.ts";
+import { type PrizeRecoveries, PrizeRecoveryNotice } from "../awardees/prize-recovery.page.tsx";
 import { toRoster } from "../concerns/awardee-concerns.page.tsx";
 import { type AwardeeConcerns, selectBlocked } from "../concerns/awardee-concerns.rules.ts";
 import { decisionCaption, decisionLabel } from "../document/decision-names.rules.ts";
 import { DraftText } from "../document/draft-text.page.tsx";
 import { spellingMessages } from "../document/spelling.messages.ts";
+import { WaitingRenumberingsNotice } from "../document/waiting-renumberings.page.tsx";
 import { signWording } from "../external/approval.messages.ts";
 import { ExpiredCertificateNotice } from "../keys/certificate-notice.page.tsx";
 import { lostDecisionMessages } from "../restored/lost-decisions.messages.ts";
@@ -58,10 +61,12 @@ type Props = {
   /** Digest of the displayed concerns. It is apart from `shown`, which verification rebuilds. */
   readonly concernsShown: string;
   readonly listed: readonly AwardeeConcerns[];
+  readonly renumberings: readonly WaitingRenumbering[];
   readonly unconfirmedTexts: readonly LegalRowOf<"basis">[];
   readonly legalTerms: LegalTerms;
   readonly salary: BaseSalary | undefined;
   readonly deductions: PrizeDeductions;
+  readonly recoveries: PrizeRecoveries;
   readonly lacksPrize: boolean;
   readonly changes: ListChanges;
   readonly absent: readonly AbsentNominee[];
@@ -145,6 +150,8 @@ function DraftNotices(props: Props) {
         </Notice>
       )}
       <LateRequestsNotice late={lateRequests ?? []} />
+      <PrizeRecoveryNotice recoveries={props.recoveries} />
+      {canTextChange && <WaitingRenumberingsNotice waiting={props.renumberings} reader="signer" />}
       {canTextChange && lacksPrize && <UnconfirmedPrizeNotice />}
       {canTextChange && <UnconfirmedTextsNotice texts={unconfirmedTexts} />}
     </>
