@@ -1,5 +1,5 @@
 import { findLastDay } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
-import { countMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
+import { listMissingDocuments } from "#functions/nominations/dossier/checklist.rules.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { loadSubmitAttemptStatus } from "#functions/nominations/eligibility/submit-obstacles.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
@@ -10,14 +10,13 @@ import {
   type PeopleListDeps,
   processPeopleList,
 } from "#functions/nominations/people-list/process-people-list.ts";
-import { stoppedAttemptMail } from "#functions/nominations/submit/stopped-attempt.mails.ts";
+import { type Stop, stoppedAttemptMail } from "#functions/nominations/submit/stopped-attempt.mails.ts";
 import { submitDossier } from "#functions/nominations/submit/submit-dossier.ts";
-import { graceEndsAt, type StopCause } from "#functions/nominations/submit/timely-attempt.rules.ts";
+import { graceEndsAt } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { buildStop } from "#functions/nominations/submit/waiting-attempt.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { SubmitAttempt } from "#schemas/nominations/submit-attempt.ts";
 import type { Id } from "#schemas/primitives.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
@@ -42,13 +41,15 @@ async function followDossier(deps: PeopleListDeps, id: Id): Promise<void> {
   const nomination = await deps.nominations.find(id);
   if (!nomination?.press || nomination.state === "closed") return;
   const { press, version: seenVersion } = nomination;
-  const { next } = (await loadSubmitAttemptStatus(deps, nomination)) ?? {};
+  const { next, faultyPapers = [] } = (await loadSubmitAttemptStatus(deps, nomination)) ?? {};
   if (next === undefined || next === "wait") return;
+  let papers = faultyPapers;
   if (next === "submit") {
-    const { outcome } = await submitDossier(deps, { nominationId: id, seat: press.seat, seenVersion });
-    if (outcome !== "refused") return;
+    const result = await submitDossier(deps, { nominationId: id, seat: press.seat, seenVersion });
+    if (result.outcome !== "refused") return;
+    papers = result.gaps.flatMap((gap) => (gap.kind === "slot" ? [gap.slot] : []));
   }
-  const mails = await buildStopMails(deps, nomination, { press, cause: next === "submit" ? "obstacle" : next });
+  const mails = await buildStopMails(deps, nomination, { press, cause: next === "submit" ? "obstacle" : next, papers });
   const stop = buildStop(nomination, press, { kind: "system" }, deps.clock.now());
   await saveEdit(deps, { before: nomination, ...stop, mails });
   await deps.mailer.sendQueued(...mails);
@@ -67,11 +68,12 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
     const status = judgeListSubmitAttempt(list, job.files, now);
     if (status && now > status.graceEndsAt) await deps.peopleLists.save({ ...list, press: undefined });
     if (status?.next === undefined || status.next === "wait") return;
-    // The checks may have shown that a paper lacks files.
-    const next = status.next === "submit" && countMissingDocuments(job.papers) > 0 ? "obstacle" : status.next;
+    const missing = listMissingDocuments(job.papers);
+    const next = status.next === "submit" && missing.length > 0 ? "obstacle" : status.next;
+    const papers = next === "obstacle" ? missing : status.faultyPapers;
     if (next !== "submit") {
       const [first] = await loadListMembers(deps, job);
-      const mails = first ? await buildStopMails(deps, first, { press, cause: next, listId: id }) : [];
+      const mails = first ? await buildStopMails(deps, first, { press, cause: next, papers, listId: id }) : [];
       await deps.peopleLists.save({ ...list, press: { ...press, stoppedAt: now } }, [], mails);
       await deps.mailer.sendQueued(...mails);
       return;
@@ -85,7 +87,7 @@ async function followList(deps: PeopleListDeps, id: Id, isOutOfTime: () => boole
 async function buildStopMails(
   deps: PeopleListDeps,
   nomination: Nomination,
-  stop: { readonly press: SubmitAttempt; readonly cause: StopCause; readonly listId?: Id },
+  stop: Omit<Stop, "graceEndsAt">,
 ): Promise<Mail[]> {
   const end = graceEndsAt(deps.clock.now());
   const season = await deps.registry.findSeason(nomination.seasonId);

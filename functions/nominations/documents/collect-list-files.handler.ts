@@ -18,7 +18,7 @@ import { submitMessages } from "../submit/submit.messages.ts";
 import { noteRemoval } from "../submit/timely-attempt.rules.ts";
 import { CollectFilesPage } from "./collect-files.page.tsx";
 import { filesMessages } from "./files.messages.ts";
-import { fileEditRedirectSuffix, parseFileEdit } from "./files.rules.ts";
+import { fileEditRedirectSuffix, listRemovedIds, parseFileEdit } from "./files.rules.ts";
 import { discardUpload } from "./pending/pending-uploads.ts";
 import { prepareUploads } from "./prepare-uploads.ts";
 import { loadReturnedPapers, loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
@@ -63,7 +63,7 @@ async function editFiles(
   files: readonly DossierFile[],
 ): Promise<Reply> {
   const edit = parseFileEdit(form, files, { hasher, at: clock.now() });
-  const press = noteRemoval(list.press, form.get("remove"));
+  const press = noteRemoval(list.press, listRemovedIds(form, edit));
   if (edit ?? press) await peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
 
   return seeOther(`${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(form, files)}`);

@@ -5,7 +5,7 @@ import type { Id } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import { noteRemoval } from "../submit/timely-attempt.rules.ts";
-import { parseFileEdit, toFileEvent } from "./files.rules.ts";
+import { listRemovedIds, parseFileEdit, toFileEvent } from "./files.rules.ts";
 
 /** Edits a dossier's file, for the page and for the API. Returns the files as they were before. */
 export async function editFile(
@@ -19,7 +19,7 @@ export async function editFile(
     files = await nominations.listFiles(id);
     const submitted = form.has("turn") ? await nominations.findDossier(id, nomination.dossierVersion) : undefined;
     const edit = parseFileEdit(form, files, { hasher, at, lacksTurns: submitted !== undefined && !submitted.turns });
-    const press = noteRemoval(nomination.press, form.get("remove"));
+    const press = noteRemoval(nomination.press, listRemovedIds(form, edit));
     const after = { ...nomination, ...(press && { press }), updatedAt: at };
     if (!edit) return press && { after, events: [] };
 

@@ -70,6 +70,12 @@ export function parseFileEdit(
   return changed.length === 0 ? undefined : { kind: "file-moved", file, changed };
 }
 
+/** Lists the uploads and pages that a form takes out of their record. An upload that is being checked has no edit. */
+export const listRemovedIds = (form: URLSearchParams, edit: FileEdit | undefined): string[] => [
+  ...form.getAll("remove"),
+  ...(edit?.kind === "file-removed" ? edit.changed.map(({ id }) => id) : []),
+];
+
 export const isBasicEdit = (form: URLSearchParams): boolean => form.has("remove") || form.has("finish");
 
 /**

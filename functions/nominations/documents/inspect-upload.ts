@@ -42,7 +42,7 @@ export async function inspectAndStoreUpload(
   const { bytes } = uploaded;
   const nameAndSize = { name: sanitiseFileName(uploaded.name), size: bytes.length };
   const inspection = await countingTries(deps, fileId, () => inspectContent(deps, uploaded, checkPdf));
-  if (inspection === "given-up") return { ...nameAndSize, state: "refused", reason: "timed-out", details: [] };
+  if (inspection === "given-up") return { ...nameAndSize, state: "refused", reason: "interrupted", details: [] };
   if (inspection.outcome === "refused") {
     const { reason, details = [] } = inspection;
     return { ...nameAndSize, state: "refused", reason, details };

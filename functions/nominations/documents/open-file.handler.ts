@@ -2,12 +2,14 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
+import { findOwnerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { fileReply } from "#functions/serving/http/file-reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
 import { parseSubmissionFileName } from "../province-submission/province-submission.rules.ts";
 import { findAddendumFile } from "../questions/council-requests.rules.ts";
+import { currentFiles } from "./file-order.rules.ts";
 import { asRequested, nameForDownload } from "./files.rules.ts";
 import { redirectToSubmissionFile, redirectToSubmittedFile } from "./redirect-to-submitted-file.ts";
 
@@ -19,7 +21,10 @@ const dependencies = [
   providers.submissions,
 ];
 
-/** Redirects a viewer who may read a nomination to the exact object version of a file that passed its check. */
+/**
+ * Redirects a viewer who may read a nomination to the exact object version of a file that passed its check. Only its
+ * authors open a file that is neither submitted nor in the dossier now.
+ */
 export async function openFile(
   deps: DepsFrom<typeof dependencies>,
   { viewer, params, query }: SignedInRequest<{ id: string; file: string }>,
@@ -40,6 +45,10 @@ export async function openFile(
     if (versionFiles.includes(file))
       return redirectToSubmittedFile(deps, { dossier, files: versionFiles, reference }, file.id);
   }
+
+  const isAuthor = (findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination)) !== undefined;
+  if (!isAuthor && !currentFiles(files).includes(file))
+    throw new NotFound(`The requested file is in no version of nomination ${nomination.id}`);
   return fileReply(file, await deps.files.createViewUrl(nameForDownload(file, reference)));
 }
 

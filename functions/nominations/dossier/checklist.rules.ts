@@ -169,8 +169,11 @@ export const isOpenPoint = ({ textReasons, slots }: Checklist, { slot }: ReturnR
 const isGap = ({ required, filled, unfinished }: SlotEntry): boolean =>
   (required && !filled) || unfinished !== undefined;
 
-/** Counts the documents that are required and absent, or unfinished. */
-export const countMissingDocuments = (entries: readonly SlotEntry[]): number => entries.filter(isGap).length;
+/** Lists the documents that are required and absent, or unfinished. */
+export const listMissingDocuments = (entries: readonly SlotEntry[]): Slot[] =>
+  entries.filter(isGap).map(({ slot }) => slot);
+
+export const countMissingDocuments = (entries: readonly SlotEntry[]): number => listMissingDocuments(entries).length;
 
 /** Returns the required fields and documents that are missing for submission. */
 export const findDossierGaps = ({ texts, slots }: Checklist): readonly DossierGap[] => [

@@ -153,7 +153,7 @@ export const nominationMessages = defineMessages({
       },
       confirmed: {
         title: "Báo cáo và tờ trình đã vào hồ sơ",
-        next: "Nếu sau này sửa nội dung, giấy tờ do hệ thống soạn phải được xác nhận lại.",
+        next: "Nếu sau này sửa nội dung có in trong các giấy tờ đó, chúng phải được xác nhận lại.",
       },
       unheld: {
         title: "Chưa gửi thư nhắc cho ai",
@@ -324,7 +324,7 @@ export const nominationMessages = defineMessages({
       },
       confirmed: {
         title: "The report and letter are in the dossier",
-        next: "If the text is changed later, the generated documents have to be confirmed again.",
+        next: "If anything that they print is changed later, they have to be confirmed again.",
       },
       enough: {
         title: `No reminder was sent: a task has at most ${maxReminders}`,

@@ -3,7 +3,14 @@ import type { ReturnElsewhere } from "#schemas/nominations/concern.ts";
 import type { Nomination, Nominee } from "#schemas/nominations/nomination.ts";
 import type { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
-import { type NominationFilesUpdate, addCheckedFile, type UnrecordedUpload } from "../documents/files.rules.ts";
+import {
+  type NominationFilesUpdate,
+  addCheckedFile,
+  type UnrecordedUpload,
+  type UploadStatus,
+} from "../documents/files.rules.ts";
+import { isBorrowed } from "../documents/reuse/same-file.rules.ts";
+import { getSlotRowState } from "../documents/rows.rules.ts";
 import { type SlotEntry, buildSlotEntries, countMissingDocuments } from "../dossier/checklist.rules.ts";
 import { judgeSubmitAttempt, type SubmitAttemptStatus } from "../submit/timely-attempt.rules.ts";
 
@@ -29,6 +36,20 @@ export const sharedDocumentSlots = (
   files: readonly DossierFile[],
   returnsElsewhere: readonly ReturnElsewhere[] = [],
 ): readonly SlotEntry[] => buildSlotEntries({ award, returnsElsewhere }, files);
+
+type Member = {
+  readonly nomination: Nomination;
+  readonly files: readonly DossierFile[];
+  readonly uploadStatus: UploadStatus;
+};
+
+/** A list gives its papers to each member when it is submitted, and does not repeat a copy that was removed. */
+export function comesFromList({ nomination, files, uploadStatus }: Member, entry: SlotEntry): boolean {
+  const { slot, byScale, unfinished } = entry;
+  const isEmpty = getSlotRowState(entry, uploadStatus) === "missing" && !unfinished;
+  const hadCopy = files.some((file) => file.slot === slot && file.state === "accepted" && isBorrowed(file));
+  return nomination.state === "draft" && nomination.listId !== undefined && isEmpty && !byScale && !hadCopy;
+}
 
 /** Checks that each required shared document is there or is being checked. */
 export const hasSentDocuments = (papers: readonly SlotEntry[], pending: readonly UnrecordedUpload[]): boolean =>

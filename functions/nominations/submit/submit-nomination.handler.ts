@@ -23,6 +23,7 @@ import { loadNominationForAuthor } from "../dossier/find-nomination.ts";
 import { loadNomineeUnit } from "../dossier/load-nominee-unit.ts";
 import { loadLatestNominations, loadSeasonNominations } from "../dossier/season-nominations.ts";
 import { loadSubmitObstacles, loadSeasonAndOwner } from "../eligibility/submit-obstacles.ts";
+import { comesFromList } from "../people-list/people-list.rules.ts";
 import { loadScoringScale } from "../scores/scoring-scale.ts";
 import { determineNextHolder } from "../stages/next-holder.ts";
 import { getStageRoute } from "../stages/routes.rules.ts";
@@ -109,6 +110,11 @@ async function showSummary(
     loadReturnsElsewhere(deps, nomination),
   ]);
 
+  const list = buildChecklist({ nomination, files, submitted, scale, returnsElsewhere });
+  const needsList = list.slots.some((entry) => comesFromList({ nomination, files, uploadStatus }, entry));
+  // A press that was refused must say so.
+  if (needsList && !failure && nomination.listId !== undefined) return seeOther(routes.peopleList(nomination.listId));
+
   const { pending } = uploadStatus;
   const declaration = offerDeclaration(deps, request.viewer, { nomination, season, files, pending });
   // The writer's declaration confirms the open facts.
@@ -121,7 +127,7 @@ async function showSummary(
       nomination,
       season,
       owner,
-      list: buildChecklist({ nomination, files, submitted, scale, returnsElsewhere }),
+      list,
       printedLines,
       gaps: readiness.gaps,
       obstacles,

@@ -42,13 +42,13 @@ export const submitMessages = defineMessages({
         "Còn tệp đang kiểm tra, nhưng ông/bà bấm nộp ngay được. Hệ thống tự nộp khi kiểm tra xong, và xét hạn theo giờ bấm.",
       waiting: "Đã bấm nộp; hệ thống sẽ tự nộp",
       scanning: (at: string) =>
-        `Hạn nộp được xét theo giờ bấm: ${at}. Tệp kiểm tra xong thì hệ thống nộp trong vòng một giờ và gửi thư báo. Ông/bà không cần chờ.`,
+        `Hạn nộp được xét theo giờ bấm: ${at}. Tệp kiểm tra xong mà giấy tờ đủ trang thì hệ thống nộp trong vòng một giờ. Nộp được hay không đều có thư báo, nên ông/bà không cần chờ.`,
       checked: (at: string) =>
         `Hạn nộp được xét theo giờ bấm: ${at}. Hệ thống nộp trong vòng một giờ và gửi thư báo; muốn nộp ngay thì bấm nộp lần nữa.`,
       editsStop: "Nếu ông/bà sửa nội dung, gửi thêm hoặc bỏ tệp, hệ thống sẽ không tự nộp nữa.",
       cancel: "Thôi, chưa nộp",
       stopped: (at: string) => `Chưa nộp: lần bấm nộp lúc ${at} không được tự thực hiện`,
-      pressAgain: "Có tệp bị từ chối hoặc hồ sơ đã thay đổi. Hãy xem lại rồi bấm nộp lần nữa.",
+      pressAgain: "Có tệp bị từ chối hoặc còn thiếu, hoặc hồ sơ đã thay đổi. Hãy xem lại rồi bấm nộp lần nữa.",
       pressAgainBy: (until: string) =>
         `Hãy bấm nộp lần nữa, chậm nhất ${until}. Lần đó vẫn được tính là đúng hạn, nếu nội dung đúng như lúc bấm nộp và không có tệp mới.`,
     },
@@ -99,13 +99,13 @@ export const submitMessages = defineMessages({
         "A file is still being checked, but you can press submit now. It is submitted after the check, and the time of your press counts.",
       waiting: "You pressed submit; it will be submitted automatically",
       scanning: (at) =>
-        `The time of your press counts: ${at}. It is submitted within an hour of the files’ check, and you get an email. You need not wait.`,
+        `The time of your press counts: ${at}. If the check leaves no page missing, it is submitted within an hour. Either way you get an email, so you need not wait.`,
       checked: (at) =>
         `The time of your press counts: ${at}. It is submitted within an hour, and you get an email. To submit it now, press submit again.`,
       editsStop: "If you edit the text, or add or remove a file, it will not be submitted automatically.",
       cancel: "Do not submit yet",
       stopped: (at) => `Not submitted: your press at ${at} will not be carried out automatically`,
-      pressAgain: "A file was refused, or something has changed. Check it, then press submit again.",
+      pressAgain: "A file was refused or is missing, or something has changed. Check it, then press submit again.",
       pressAgainBy: (until) =>
         `Press submit again before ${until}. That counts as on time if the text is as it was at your press and no file is new.`,
     },

@@ -3,6 +3,7 @@
  * that the sweep carries out. Release 0.7.0 recorded only an event, which counts for a further attempt within a day.
  */
 
+import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { pickTexts } from "#schemas/nominations/dossier-texts.ts";
 import type { ReadableEvent, Actor, NewEvent } from "#schemas/nominations/event.ts";
@@ -14,6 +15,7 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { currentFiles } from "../documents/file-order.rules.ts";
 import type { UnrecordedUpload } from "../documents/files.rules.ts";
+import { listUnfinishedPapers } from "../documents/pages/unfinished.rules.ts";
 import type { DossierGap } from "../dossier/checklist.rules.ts";
 import { getNominationDetails } from "../dossier/editing.rules.ts";
 
@@ -85,9 +87,12 @@ export const buildSubmitAttemptEvent = (
   facts: { pressedAt },
 });
 
-/** Marks a waiting attempt if the removed id is part of what it would submit. */
-export const noteRemoval = (press: SubmitAttempt | undefined, id: string | null): SubmitAttempt | undefined =>
-  press && isWaiting(press) && !press.hasRemoval && [...press.fileIds, ...press.uploadIds].includes(id ?? "")
+/** Marks a waiting attempt if a removed id is part of what it would submit. */
+export const noteRemoval = (press: SubmitAttempt | undefined, ids: readonly string[]): SubmitAttempt | undefined =>
+  press &&
+  isWaiting(press) &&
+  !press.hasRemoval &&
+  [...press.fileIds, ...press.uploadIds].some((id) => ids.includes(id))
     ? { ...press, hasRemoval: true }
     : undefined;
 
@@ -102,7 +107,7 @@ export const excludeAwaitedGaps = (
       !pending.some(({ slot }) => slot === gap.slot || (slot === "whole-dossier" && !gap.byScale)),
   );
 
-export type StopCause = "changed" | "expired" | "obstacle" | "refused";
+export type StopCause = "changed" | "expired" | "obstacle" | "refused" | "unfinished";
 
 export type SubmitAttemptStatus = {
   readonly pressedAt: Instant;
@@ -110,6 +115,8 @@ export type SubmitAttemptStatus = {
   readonly counts: boolean;
   /** What the sweep would do now. Undefined if it no longer follows the attempt. */
   readonly next: StopCause | "submit" | "wait" | undefined;
+  /** The papers for which a file of the attempt was refused, or that lack files. */
+  readonly faultyPapers: readonly Slot[];
   /** A further attempt has the time of this one at least until then. */
   readonly graceEndsAt: Instant;
 };
@@ -143,7 +150,9 @@ export function judgeSubmitAttempt(
   const isChanged = isEdited || hasLaterFile;
   const end = graceEndsAt(press ? (press.stoppedAt ?? now) : pressedAt);
   const next = press && isWaiting(press) ? planSubmitAttempt(press, files, isChanged, now) : undefined;
-  return { pressedAt, counts: !isChanged && now <= end, next, graceEndsAt: end };
+  const refused = files.filter(({ id, state }) => state === "refused" && press?.uploadIds.includes(id));
+  const faultyPapers = [...new Set([...refused, ...listUnfinishedPapers(files)].map(({ slot }) => slot))];
+  return { pressedAt, counts: !isChanged && now <= end, next, faultyPapers, graceEndsAt: end };
 }
 
 /** A change is judged only once the scans have ended, so that it can still be undone. */
@@ -156,7 +165,11 @@ function planSubmitAttempt(
   const states = press.uploadIds.map((id) => files.find((file) => file.id === id)?.state);
   if (states.includes("refused")) return "refused";
   if (press.hasRemoval) return "changed";
-  if (states.includes(undefined)) return now > addSeconds(press.at, maxWaitSeconds) ? "expired" : "wait";
+
+  const missing = listUnfinishedPapers(files).reduce((sum, paper) => sum + paper.missing, 0);
+  const unchecked = states.filter((state) => state === undefined).length;
+  if (missing > unchecked) return "unfinished";
+  if (unchecked > 0) return now > addSeconds(press.at, maxWaitSeconds) ? "expired" : "wait";
   return isChanged ? "changed" : "submit";
 }
 

@@ -4,10 +4,10 @@ import {
 } from "#functions/nominations/achievement-report/assisted-writing/paper-copy.rules.ts";
 import { hasOnlyMeritLine } from "#functions/nominations/achievement-report/merit.rules.ts";
 import type { UploadStatus } from "#functions/nominations/documents/files.rules.ts";
-import { isBorrowed } from "#functions/nominations/documents/reuse/same-file.rules.ts";
 import { getSlotRowState, type RowState } from "#functions/nominations/documents/rows.rules.ts";
 import { findDossierGaps, isOpenPoint, type SlotEntry } from "#functions/nominations/dossier/checklist.rules.ts";
 import { listReturnRequests } from "#functions/nominations/dossier/return.rules.ts";
+import { comesFromList } from "#functions/nominations/people-list/people-list.rules.ts";
 import { willBeSubmitted } from "#functions/nominations/submit/timely-attempt.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { NominationView } from "../status.rules.ts";
@@ -56,16 +56,11 @@ function listDocumentRows(view: DraftView): DocumentRow[] {
   return checklist.slots
     .filter(isOffered)
     .toSorted((one, other) => rankDocument(one) - rankDocument(other))
-    .map((entry) => {
-      const state = getSlotRowState(entry, uploadStatus);
-      return { kind: "slot", entry, state: state === "missing" && comesFromList(view, entry) ? "listed" : state };
-    });
-}
-
-/** A list gives its papers to each member when it is submitted, and does not repeat a copy that was removed. */
-function comesFromList({ nomination, files }: DraftView, { slot, byScale, unfinished }: SlotEntry): boolean {
-  const hadCopy = files.some((file) => file.slot === slot && file.state === "accepted" && isBorrowed(file));
-  return nomination.state === "draft" && nomination.listId !== undefined && !byScale && !unfinished && !hadCopy;
+    .map((entry) => ({
+      kind: "slot",
+      entry,
+      state: comesFromList(view, entry) ? "listed" : getSlotRowState(entry, uploadStatus),
+    }));
 }
 
 /** Whether there is a report decides what the letter and the merit line need, so it comes early. */

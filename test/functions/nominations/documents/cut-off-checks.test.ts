@@ -36,12 +36,12 @@ function check(inspector: FileInspector) {
   return checkFile({ ...deps, files, inspector, uploadInbox: { ...uploadInboxInMemory(), ...tries() } }, event);
 }
 
-it("refuses a file unopened after three checks that never ended, and names it to its sender", async () => {
+it("refuses a file unopened after three checks that never ended, and asks its sender to send it again", async () => {
   await tries().saveCutOffTries(deriveFileId(deps.hasher, event), 3);
   const inspector = vi.fn(inspectFile);
   expect(await check(inspector)).toEqual({ outcome: "refused" });
   expect(inspector).not.toHaveBeenCalled();
-  expect(await deps.nominations.listFiles(draft.id)).toMatchObject([{ name: "bien-ban.pdf", reason: "timed-out" }]);
+  expect(await deps.nominations.listFiles(draft.id)).toMatchObject([{ name: "bien-ban.pdf", reason: "interrupted" }]);
 });
 
 it("counts a try before the file is opened, and makes the third", async () => {

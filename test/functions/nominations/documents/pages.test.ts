@@ -8,12 +8,14 @@ import { currentFiles, filesOfVersion } from "#functions/nominations/documents/f
 import { insertIntoSlot } from "#functions/nominations/documents/pages/pages.rules.ts";
 import { compareVersions } from "#functions/nominations/dossier/view/resubmission.rules.ts";
 import { hashDossier, buildDossierVersion } from "#functions/nominations/submit/dossier-version.rules.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { makePng } from "#test/functions/adapters/inspection/make-images.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { filesInMemory, officerFixture } from "#test/support/officer-fixture.ts";
 import { draftId as id, officerRoutes } from "#test/support/officer-routes.ts";
+import { signedInAs } from "#test/support/sample-registry.ts";
 
 type Upload = {
   readonly slot?: string;
@@ -238,6 +240,19 @@ describe("a paper whose upload was cut", () => {
     await ask("files", { form: { finish: page.hidden("finish"), keep: "old" } });
     expect(await names()).toEqual(["1.png", "2.png", "3.png"]);
     expect((await ask("files")).text).not.toContain("new.png");
+  });
+
+  it("opens a page that never entered the dossier for its officer alone, also once it is dropped", async () => {
+    const { withPages, upload, ask } = await setUpDossier();
+    const [old = ""] = await withPages("1.png");
+    await upload("new.png", { suffix: `/replace/all${firstOf(3)}` });
+    const file = (await ask("files")).hidden("finish");
+    const by = signedInAs("lan");
+    await expect(ask("file", { by, file })).rejects.toThrow(NotFound);
+
+    await ask("files", { form: { finish: file, keep: "old" } });
+    await expect(ask("file", { by, file })).rejects.toThrow(NotFound);
+    expect([(await ask("file", { file })).status, (await ask("file", { by, file: old })).status]).toEqual([303, 303]);
   });
 
   it("has a form in each run of missing pages, and beside them only the one that starts again", async () => {

@@ -8,6 +8,7 @@ import { checkFile } from "#functions/nominations/documents/check-file.handler.t
 import { collectListFiles } from "#functions/nominations/documents/collect-list-files.handler.ts";
 import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { loadListJob, processPeopleList } from "#functions/nominations/people-list/process-people-list.ts";
+import { submitNomination } from "#functions/nominations/submit/submit-nomination.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
@@ -92,6 +93,12 @@ describe("submitting a people list", () => {
     await lists.request("hoa", path, {});
     const { headings } = await lists.request("hoa", path);
     expect(headings).toEqual(expect.arrayContaining(["Tờ trình: còn thiếu 1 tệp", "Đã lập 1 hồ sơ"]));
+  });
+
+  it("leads from a member's own final check to the list, which has the papers", async () => {
+    const { path, drafts } = await createDrafts(1);
+    const request = aSignedInRequest(signedInAs("hoa"), { params: { id: drafts[0]!.id } });
+    expect(parsePage(await submitNomination(deps, request)).location).toBe(path);
   });
 
   it("submits all drafts together, with shared documents and a single receipt email", async () => {

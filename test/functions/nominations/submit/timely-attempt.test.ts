@@ -43,8 +43,8 @@ const setTime = (time: string) => {
 };
 
 /** Uploads a file now, and returns the function that ends its scan. */
-function upload(ownerId: string, slot: Slot) {
-  const key = `incoming/${ownerId}/${slot}/f-1123456789abcdef`;
+function upload(ownerId: string, slot: Slot, ending = "") {
+  const key = `incoming/${ownerId}/${slot}/f-1123456789abcdef${ending}`;
   const sentAt = deps.clock.now();
   deps.uploadInbox.add(key, sentAt);
   const download = () => Promise.resolve({ bytes: new Uint8Array(9), name: "a.pdf", declaredType: "", sentAt });
@@ -81,7 +81,7 @@ describe("a dossier whose scan outlasts the closing day", () => {
   const read = async () => (await deps.nominations.find(id))!;
   const press = async () => ask("submit", id, { seen: String((await read()).version) });
 
-  async function uploadLastDocument(overrides: Partial<Nomination> = {}, day = "2022-12-31") {
+  async function uploadLastDocument(overrides: Partial<Nomination> = {}, day = "2022-12-31", ending = "") {
     const files = requiredFlagSlots.filter((slot) => slot !== "minutes").map((slot) => anAcceptedFile(id, slot));
     await deps.nominations.save({
       after: aDraft({ achievements: "Tăng 20 %", merit, ...overrides }),
@@ -89,7 +89,7 @@ describe("a dossier whose scan outlasts the closing day", () => {
       files,
     });
     setTime(`${day}T23:57`);
-    const endScan = upload(id, "minutes");
+    const endScan = upload(id, "minutes", ending);
     setTime(`${day}T23:58`);
     return endScan;
   }
@@ -127,6 +127,32 @@ describe("a dossier whose scan outlasts the closing day", () => {
     await sweepDeadlines(deps);
     expect([(await read()).state, listMails("submitted").length]).toEqual(["in-stage", 1]);
     expect(await deps.nominations.listWaitingSubmitAttempts()).toEqual([]);
+  });
+
+  describe("and shows that the upload was cut", () => {
+    async function pressAfterCut() {
+      const endScan = await uploadLastDocument({}, "2022-12-31", "/0/of/3/f-2123456789abcdef");
+      await press();
+      await endScan();
+    }
+
+    it("is no longer promised, and the email names the paper", async () => {
+      await pressAfterCut();
+      const { text } = await ask("show", id);
+      expect([text.includes("còn thiếu 2 tệp"), text.includes("sẽ tự nộp")]).toEqual([true, false]);
+      await expectStopped("chưa tới đủ. Giấy tờ cần xem lại: Biên bản");
+    });
+
+    it.each([
+      ["promised again once she accepts what arrived", {}, true],
+      ["not promised once she drops what arrived", { keep: "old" }, false],
+    ])("is %s", async (_, form, isSubmitted) => {
+      await pressAfterCut();
+      await ask("files", id, { finish: (await ask("files", id)).hidden("finish"), ...form });
+      expect((await ask("show", id)).text.includes("sẽ tự nộp")).toBe(isSubmitted);
+      await sweep();
+      expect((await read()).state).toBe(isSubmitted ? "in-stage" : "draft");
+    });
   });
 
   it("is shown as waiting, not as late, on every page", async () => {
