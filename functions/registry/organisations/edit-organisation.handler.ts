@@ -14,6 +14,7 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { loadLeaversRoles } from "../seats/other-roles/load-other-roles.ts";
+import { loadFutureStandIns } from "../seats/stand-in/load-stand-ins.ts";
 import { isManagedOrganisation, requireManagedOrganisation, loadManagedProvinces } from "./managed-provinces.ts";
 import { OrganisationPage } from "./organisation.page.tsx";
 import { isEditableOrganisation, organisationForm } from "./organisation.rules.ts";
@@ -51,6 +52,7 @@ async function serveOrganisation(deps: EditOrganisationDeps, request: Organisati
     pledgeYears: await loadPledgeYears(deps, request, existing),
     existing,
     people,
+    futureStandIns: existing ? await loadFutureStandIns(deps, existing.id) : [],
     otherRoles: await loadLeaversRoles(deps, request.query, (one) => isManagedOrganisation(provinces, viewer, one)),
     dossiers: dossiers && { ...dossiers, now: deps.clock.now() },
   };

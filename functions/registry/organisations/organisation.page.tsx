@@ -27,6 +27,7 @@ import { isPlaceholderAddress } from "#schemas/values/vacated-address.ts";
 import { registryMessages } from "../registry.messages.ts";
 import { assignableRoles } from "../seats/appoint/appoint.rules.ts";
 import { type OtherRoles, OtherRolesSection } from "../seats/other-roles/other-roles.page.tsx";
+import { EndStandInButton } from "../seats/stand-in/stand-in.page.tsx";
 import { describeTermLimit } from "../seats/term.messages.ts";
 import { describeUnit } from "./describe-unit.messages.ts";
 import type { DuplicateUnit } from "./duplicate-unit.rules.ts";
@@ -38,6 +39,7 @@ type Props = {
   readonly existing: Organisation | undefined;
   /** Its current role holders. */
   readonly people: readonly SeatHolder[];
+  readonly futureStandIns: readonly SeatHolder[];
   /** Those of an officer whose role here has just ended. */
   readonly otherRoles?: OtherRoles | undefined;
   readonly dossiers?:
@@ -112,12 +114,24 @@ function listActions(unit: Organisation, pledgeYears: readonly CampaignYear[]): 
   ];
 }
 
-function RoleHoldersSection({ people, existing }: Props & { existing: Organisation }) {
+function RoleHoldersSection({ people, futureStandIns, existing }: Props & { existing: Organisation }) {
   const { language, viewer } = usePageContext();
   const messages = organisationMessages[language];
   const { roles, roleNames } = registryMessages[language];
   const isAdministrator = findViewerSeat(viewer, ["administrator"]) !== undefined;
   const canChange = (role: PersonRole["role"]) => role === "officer" || isAdministrator;
+  const renderEnd = ({ person, role }: SeatHolder) => {
+    const isFuture = futureStandIns.some((standIn) => standIn.role === role);
+    if (isFuture) return isAdministrator && <EndStandInButton person={person} role={role} />;
+    return (
+      canChange(role.role) && (
+        <a href={`${routes.registryRoleEnd(existing.id, role.role)}?from=${person.id}`}>
+          {roles.end}
+          <span class="hidden"> – {person.name}</span>
+        </a>
+      )
+    );
+  };
   return (
     <section aria-labelledby="people">
       <h2 id="people">{messages.people}</h2>
@@ -130,7 +144,7 @@ function RoleHoldersSection({ people, existing }: Props & { existing: Organisati
           { key: "since", title: messages.since, labelled: true },
           { key: "act", title: roles.act, onPhone: "own-line" },
         ]}
-        rows={people.map(({ person, role }) => ({
+        rows={[...people, ...futureStandIns].map(({ person, role }) => ({
           person: (
             <div>
               {canChange(role.role) ? <a href={routes.registryPerson(person.id)}>{person.name}</a> : person.name}
@@ -144,12 +158,7 @@ function RoleHoldersSection({ people, existing }: Props & { existing: Organisati
             </div>
           ),
           since: <span class="date">{formatShortDate(role.from)}</span>,
-          act: canChange(role.role) && (
-            <a href={`${routes.registryRoleEnd(existing.id, role.role)}?from=${person.id}`}>
-              {roles.end}
-              <span class="hidden"> – {person.name}</span>
-            </a>
-          ),
+          act: renderEnd({ person, role }),
         }))}
         empty={messages.nobody}
       />

@@ -81,16 +81,22 @@ function StandInItem({ person, role, seatLabel, isEndProposed }: ListedStandIn) 
         </p>
         {isEndProposed && <p>{messages.endWaits}</p>}
       </div>
-      {!isEndProposed && (
-        <form method="post" action={routes.standIn()}>
-          <CsrfField />
-          <Button kind="secondary" name="end" value={toTermKey(role)}>
-            {isDecidingRole(role.role) ? messages.proposeEnd : messages.end}
-            <span class="hidden">{` – ${person.name}, ${dates}`}</span>
-          </Button>
-        </form>
-      )}
+      {!isEndProposed && <EndStandInButton person={person} role={role} />}
     </li>
+  );
+}
+
+export function EndStandInButton({ person, role }: SeatHolder) {
+  const { language } = usePageContext();
+  const messages = standInMessages[language];
+  return (
+    <form method="post" action={routes.standIn()}>
+      <CsrfField />
+      <Button kind="secondary" name="end" value={toTermKey(role)}>
+        {isDecidingRole(role.role) ? messages.proposeEnd : messages.end}
+        <span class="hidden">{` – ${person.name}, ${describeAbsence(role, language)}`}</span>
+      </Button>
+    </form>
   );
 }
 

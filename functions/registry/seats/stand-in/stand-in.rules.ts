@@ -3,7 +3,7 @@ import { defineForm } from "#functions/platform/forms/form.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { maxStandInDays } from "#schemas/catalogue/reminder-policy.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
-import type { PersonRole, RoleName, Seat } from "#schemas/registry/registry.ts";
+import { type PersonRole, type RoleName, Seat } from "#schemas/registry/registry.ts";
 import { formatLongDate } from "#schemas/values/dates.ts";
 import { seatKey } from "#schemas/work/obligation.ts";
 import { holderPhoneField } from "../appoint/appoint.rules.ts";
@@ -83,6 +83,11 @@ export const describeAbsence = (
 /** Names one term on its button. */
 export const toTermKey = (term: PersonRole): string =>
   [seatKey(term), term.personId, term.from, term.until ?? ""].join(" ");
+
+export function parseSeatOfTermKey(termKey: string): Seat | undefined {
+  const [role, organisationId] = termKey.split(/[@ ]/u);
+  return Seat.safeParse({ role, organisationId }).data;
+}
 
 export const standInRow = (
   absence: Absence,

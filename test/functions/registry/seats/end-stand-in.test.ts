@@ -2,7 +2,9 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { editOrganisation } from "#functions/registry/organisations/edit-organisation.handler.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
+import type { Seat } from "#schemas/registry/registry.ts";
 import { registryFormDriver } from "#test/functions/registry/registry-forms.ts";
 import { aPerson } from "#test/support/a-person.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -19,6 +21,7 @@ afterEach(() => deps.close());
 
 const email = "thay@kontum.example";
 const officer = { role: "officer", organisationId: "htx-po-ko" } as const;
+const reviewer = { role: "reviewer", organisationId: "lm-kon-tum" } as const;
 const desk = { role: "desk", organisationId: "lien-minh-htx-viet-nam" } as const;
 
 const send = async (by: string, fields?: Record<string, string>) =>
@@ -30,12 +33,12 @@ const name = (
   by: string,
   from: string,
   until = "2022-10-20",
-  { role, organisationId }: typeof desk | typeof officer = officer,
+  { role, organisationId }: Seat = officer,
 ) => send(by, { seat: `${role}@${organisationId}`, name: "Y Thay", email, phone: "", from, until });
 const openPage = async (by: string) => parse(String((await send(by)).body));
 const listButtons = async (by: string) =>
   (await openPage(by)).querySelectorAll("button[name=end]").map((button) => ({ end: button.getAttribute("value")! }));
-const standsIn = async (day: string, seat: typeof desk | typeof officer = officer) =>
+const standsIn = async (day: string, seat: Seat = officer) =>
   (await deps.registry.listSeatHolders(seat, day)).some(({ person }) => person.email === email);
 
 it("preselects her only role, and shows each stand-in's address", async () => {
@@ -80,6 +83,22 @@ it("ends no stand-in of somebody else's seat", async () => {
   const [button] = await listButtons("hoa");
 
   await withoutWrites(deps, () => expect(send("lan", button)).rejects.toMatchObject({ name: "NotFound" }));
+});
+
+it.each([
+  ["hoa", officer],
+  ["lan", reviewer],
+])("lets an administrator end the future stand-in of %s from the unit's page", async (by, seat) => {
+  await forms.loadSeat("administrator", aPerson("quan-tri"), { from: "2020-01-01" });
+  await name(by, "2022-10-17", "2022-10-20", seat);
+  const request = aSignedInRequest(await forms.viewer("quan-tri"), { params: { organisation: seat.organisationId } });
+  const button = parse(String((await editOrganisation(deps, request)).body)).querySelector("button[name=end]");
+  expect(button?.closest("tr")?.textContent).toContain(email);
+
+  const reply = await send("quan-tri", { end: button!.getAttribute("value")! });
+  expect(reply.headers?.["location"]).toBe(`/registry/organisations/${seat.organisationId}?said=ended`);
+  expect(await standsIn("2022-10-17", seat)).toBe(false);
+  expect(await forms.seatLogDifferences()).toEqual([]);
 });
 
 it("ends a future term in a deciding role only with a second approval", async () => {
