@@ -53,6 +53,18 @@ describe("the documents page of a dossier", () => {
     expect(received.html).not.toContain("http-equiv");
   });
 
+  it("says once, in the file's row, that it is being checked, and shows the notice only once that is slow", async () => {
+    const { ask, addUpload } = await officerRoutes();
+    addUpload(`incoming/${id}/minutes/${anId("f", 7)}`);
+    const look = async (count: number) =>
+      parse((await ask("files", { query: `sent=minutes&had=0&look=${count}` })).html).querySelector("main")!;
+
+    const quick = await look(1);
+    expect(quick.text.match(/Đang kiểm tra/gu)).toHaveLength(1);
+    expect(quick.querySelector("#minutes [autofocus]")?.text).toContain("Đang kiểm tra");
+    expect((await look(10)).querySelector(".notice")?.text).toContain("Đang kiểm tra tệp vừa gửi");
+  });
+
   it.each(["draft", "returned"] as const)(
     "explains why a %s dossier's file was refused, and escapes its name",
     async (state) => {

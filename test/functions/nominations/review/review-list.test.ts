@@ -7,7 +7,9 @@ import { openReviewedFile } from "#functions/nominations/review/files/open-revie
 import { reviewTable } from "#functions/nominations/review/list/review-list.handler.ts";
 import { reviewDossier } from "#functions/nominations/review/serve-review.ts";
 import { buildReviewPath } from "#functions/nominations/stages/waiting.rules.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aReviewRequest } from "#test/support/a-request.ts";
 import { officerFixture } from "#test/support/officer-fixture.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -55,6 +57,15 @@ beforeAll(async () => {
   await openStages(1);
 });
 afterAll(() => deps.close());
+
+it("opens no page of a list's unfinished version for the reviewer", async () => {
+  const list = (await deps.peopleLists.find(submitted[0]!.listId!))!;
+  const held = anAcceptedFile(list.id, "evidence", { held: true });
+  await deps.peopleLists.save(list, [held]);
+
+  const request = aReviewRequest(`${deps.mailedTokens("review")[0]}/${list.id}/all`, undefined, { file: held.id });
+  await expect(openReviewedFile({ ...deps, files }, request)).rejects.toThrow(NotFound);
+});
 
 describe("a people list, in order", { shuffle: false }, () => {
   it("is announced by one daily digest, and approves the nominees who are not held back", async () => {
