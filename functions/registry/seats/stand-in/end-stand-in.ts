@@ -14,7 +14,13 @@ import { loadApprovalNeed } from "../../second-approval/second-approval.ts";
 import { endSeat } from "../end-role/end-seat.ts";
 import { loadStandIns } from "./load-stand-ins.ts";
 import { standInMessages } from "./stand-in.messages.ts";
-import { type CoveredSeat, describeAbsence, listCoveredSeats, parseSeatOfTermKey, toTermKey } from "./stand-in.rules.ts";
+import {
+  type CoveredSeat,
+  describeAbsence,
+  listCoveredSeats,
+  parseSeatOfTermKey,
+  toTermKey,
+} from "./stand-in.rules.ts";
 
 type EndDeps = Parameters<typeof endSeat>[0] &
   Parameters<typeof proposeChange>[0] &

@@ -29,12 +29,8 @@ const send = async (by: string, fields?: Record<string, string>) =>
     deps,
     aSignedInRequest(await forms.viewer(by), { method: fields ? "POST" : "GET", form: new URLSearchParams(fields) }),
   );
-const name = (
-  by: string,
-  from: string,
-  until = "2022-10-20",
-  { role, organisationId }: Seat = officer,
-) => send(by, { seat: `${role}@${organisationId}`, name: "Y Thay", email, phone: "", from, until });
+const name = (by: string, from: string, until = "2022-10-20", { role, organisationId }: Seat = officer) =>
+  send(by, { seat: `${role}@${organisationId}`, name: "Y Thay", email, phone: "", from, until });
 const openPage = async (by: string) => parse(String((await send(by)).body));
 const listButtons = async (by: string) =>
   (await openPage(by)).querySelectorAll("button[name=end]").map((button) => ({ end: button.getAttribute("value")! }));
