@@ -1,12 +1,14 @@
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { earlierAwardWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
+import { getConfirmingProvince } from "#schemas/earlier-awards/confirming-province.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
+import { nationalProvince } from "#schemas/registry/register-row.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { deadlineFacts } from "#schemas/rules/deadline.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
-import { findConfirmerSeat, isAllianceOwnEntry, nameWaitingWork, toEntryCase } from "./earlier-award.rules.ts";
+import { findConfirmerSeat, nameWaitingWork, toEntryCase } from "./earlier-award.rules.ts";
 
 export function earlierAwardWork(
   { entry, unit, allianceId }: WorkRecords["earlierAward"],
@@ -16,7 +18,7 @@ export function earlierAwardWork(
   const since = (entry.sent ?? entry.entered).at;
   const due = dueAfterWorkingDays(since, earlierAwardWorkingDays);
   const province = { role: "reviewer", organisationId: allianceId ?? nationalAllianceId } as const;
-  const isForDesk = ["national-alliance", "unit"].includes(unit.kind) || isAllianceOwnEntry(unit, entry);
+  const isForDesk = getConfirmingProvince(unit, entry) === nationalProvince;
   const successors = isForDesk ? [administratorSeat] : [deskSeat, administratorSeat];
   return [
     {

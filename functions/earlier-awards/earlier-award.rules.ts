@@ -4,6 +4,7 @@ import { findAllianceManagerSeat, findDeskSeat, findViewerSeat } from "#function
 import { listAwardNames } from "#schemas/catalogue/award-names.ts";
 import { grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { isAllianceOwnEntry } from "#schemas/earlier-awards/confirming-province.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
@@ -17,15 +18,6 @@ export type UnitScope = { readonly unit: Organisation; readonly allianceId: stri
 /** Returns the seat with which the viewer sees and enters a unit's earlier awards. */
 export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
   findViewerSeat(viewer, ["officer"], unit.id) ?? findAllianceManagerSeat(viewer, allianceId);
-
-/** An alliance does not oversee its own entries, except for a person's line on a recorded paper or list. */
-export function isAllianceOwnEntry(
-  unit: Organisation,
-  { nomineeKind, source, corrects, listed }: EarlierAward,
-): boolean {
-  const isPersonsLine = nomineeKind === "individual" && (source ?? corrects ?? listed) !== undefined;
-  return unit.kind === "provincial-alliance" && !isPersonsLine;
-}
 
 /** Returns the seat that oversees an entry. */
 export const findOverseerSeat = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>

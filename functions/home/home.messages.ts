@@ -38,7 +38,7 @@ export const taskMessages = defineMessages({
     rowsCut: "Còn hồ sơ đang chờ mà chưa hiện ở đây.",
     mayHaveTasks: "Có thể có việc chờ ông/bà",
     earlierAwardsCut:
-      "Cả nước đang có nhiều khai báo khen thưởng trước đây chờ xác nhận, nên ở đây có thể chưa hiện phần của ông/bà.",
+      "Đang có nhiều khai báo khen thưởng trước đây chờ xác nhận, nên ở đây có thể chưa hiện phần của ông/bà.",
     seeEarlierAwards: "Xem các khai báo chờ xác nhận",
     sentCut: "Ở đây chỉ hiện những hồ sơ mới nhất.",
     signedCut: "Ở đây chỉ hiện một số quyết định của các đợt xét gần nhất.",
@@ -117,7 +117,7 @@ export const taskMessages = defineMessages({
     onlyUnlisted: "Dossiers are waiting",
     rowsCut: "Some waiting dossiers are not shown here.",
     mayHaveTasks: "Tasks may be waiting for you",
-    earlierAwardsCut: "So many earlier awards await confirmation across the country that yours may not be shown here.",
+    earlierAwardsCut: "So many earlier awards await confirmation that yours may not be shown here.",
     seeEarlierAwards: "See the entries to confirm",
     sentCut: "Only the latest dossiers are shown here.",
     signedCut: "Only some decisions of the latest seasons are shown here.",

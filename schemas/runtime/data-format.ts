@@ -90,6 +90,7 @@ export const migrations = [
   { name: "mark-emailed-receipts", to: 21, scope: "table" },
   { name: "move-applicant-pledges", to: 21, scope: "table" },
   { name: "copy-former-names", to: 21, scope: "table" },
+  { name: "key-waiting-awards", to: 21, scope: "table" },
 ] as const;
 
 type Migration = (typeof migrations)[number];

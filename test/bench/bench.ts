@@ -3,6 +3,7 @@ import { measureBallotsOverHttp } from "./ballots-over-http.ts";
 import { measureBallots } from "./ballots.ts";
 import { measureBundles } from "./bundles.ts";
 import { measureBurst, measureBurstWithRestart } from "./burst.ts";
+import { measureEarlierAwards } from "./earlier-awards.ts";
 import { measureExport } from "./export.ts";
 import { measureHomePages } from "./home-pages.ts";
 import { measureHostStart } from "./host-start.ts";
@@ -31,6 +32,7 @@ const subjects = {
   pagesAtAnySize: measurePageReads,
   home: measureHomePages,
   provinces: measureProvinces,
+  earlierAwards: measureEarlierAwards,
   export: measureExport,
   statesEngine: measureStatesEngine,
   bundles: measureBundles,

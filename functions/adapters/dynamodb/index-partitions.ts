@@ -18,6 +18,8 @@ export const indexPartitions = {
   placeOfEmail: (email: string) => `EMAILS#${sha256Hex(email.toLowerCase()).slice(0, 2)}`,
   placeOfClusters: (year: number, allianceId?: string) => scoped(`CLUSTERS#${year}`, allianceId),
   placeOfAwards: (year: number) => `AWARDS#${year}`,
+  /** The earlier awards that a province, or the desk, is asked to confirm. */
+  placeOfWaitingAwards: (province: string) => `TO-CONFIRM#${province}`,
   placeOfSeasons: (allianceId?: string) => scoped("SEASONS", allianceId),
   placeOfPledges: ({ campaignId, year }: CampaignYearKey, allianceId: string) =>
     `PLEDGES#${campaignId}#${year}#${allianceId}`,

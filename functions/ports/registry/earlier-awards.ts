@@ -46,7 +46,7 @@ export type EarlierAwardStore = AwardListStore & {
    * Lists the entries of all organisations, oldest first, from an index that may lag. Of those that wait with one
    * answer or list, it lists only the first.
    */
-  readonly listByState: (state: "waiting" | "confirmed", limit?: number) => Lagging<EarlierAward[]>;
+  readonly listByState: (state: "waiting" | "confirmed") => Lagging<EarlierAward[]>;
   readonly listPageByState: (state: "waiting" | "confirmed", cursor?: string) => Lagging<Page<EarlierAward>>;
   /** Saves a change that no hash covers, together with the dossier that repeats it. Throws `StaleWrite` on a conflict. */
   readonly saveWithDossier: (entry: EarlierAward, dossier: NominationChange | undefined) => Promise<void>;

@@ -1,10 +1,11 @@
 import type { ListedWork, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { findBatchId } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { nationalProvince } from "#schemas/registry/register-row.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import { listWork } from "../kinds.rules.ts";
 import { loadObjectionWork } from "./load-blocked-work.ts";
 import { loadDossiers, type KnownRecords } from "./load-dossiers.ts";
-import { maxRows } from "./query-lists.ts";
+import { queryAwardsWaitingIn } from "./query-waiting-awards.ts";
 import { findAppointmentWork } from "./unassignable-work.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
@@ -86,18 +87,18 @@ async function loadWork(
         taskSources.findEarlierAward(unitId, id),
         registry.findOrganisation(unitId),
       ]);
-      const batchId = entry?.state === "waiting" ? undefined : entry && findBatchId(entry);
-      const record = batchId === undefined ? entry && unit && { entry, unit } : await findNextOfBatch(deps, batchId);
+      if (!entry || !unit) return [];
+      const batchId = entry.state === "waiting" ? undefined : findBatchId(entry);
+      const record = batchId === undefined ? { entry, unit } : await findNextOfBatch(deps, batchId, unit.province);
       return record ? listWork(type, { ...record, allianceId }, now) : [];
     }
   }
 }
 
 /** One name at a time stands for a list, so the escalation passes to the name that waits now. */
-async function findNextOfBatch({ registry, taskSources }: WorkDeps, batchId: string) {
-  // The same query as in `queryLists`, so that the request cache can answer it.
-  const waiting = await taskSources.listEarlierAwards("waiting", maxRows.earlierAwards + 1);
-  const entry = waiting.find((one) => findBatchId(one) === batchId);
-  const unit = entry && (await registry.findOrganisation(entry.organisationId));
+async function findNextOfBatch(deps: WorkDeps, batchId: string, province: string) {
+  const waiting = await queryAwardsWaitingIn(deps, [province, nationalProvince]);
+  const entry = waiting.items.find((one) => findBatchId(one) === batchId);
+  const unit = entry && (await deps.registry.findOrganisation(entry.organisationId));
   return entry && unit && { entry, unit };
 }

@@ -11,6 +11,7 @@ import { signingSeat } from "#schemas/work/obligation.ts";
 import { type CutList, firstOf, fromPage, none } from "./cut-list.ts";
 import type { KnownRecords } from "./load-dossiers.ts";
 import { queryHiddenGroups } from "./query-hidden-groups.ts";
+import { queryWaitingAwards } from "./query-waiting-awards.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Rows read per list. Those of the desk's lists that need a second read fit one batch together. */
@@ -29,7 +30,6 @@ export const maxRows = {
   stalls: 20,
   blocked: 20,
   missed: 8,
-  earlierAwards: 50,
   reviewsAndAwards: 60,
 };
 
@@ -125,14 +125,12 @@ function queryQueues({ taskSources }: WorkDeps, seats: Viewer["seats"]) {
 }
 
 /** Reads the decisions that await a signature, and the earlier awards that await a confirmation. */
-async function queryApprovals({ decisions, taskSources }: WorkDeps, seats: Viewer["seats"]) {
+async function queryApprovals(deps: WorkDeps, seats: Viewer["seats"]) {
   const [unsigned, earlierAwards] = await Promise.all([
     hasRole(seats, "desk", "administrator", "chairman", "council-chair")
-      ? decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
+      ? deps.decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
       : none,
-    hasRole(seats, "desk", "reviewer")
-      ? firstOf(maxRows.earlierAwards, (limit) => taskSources.listEarlierAwards("waiting", limit))
-      : none,
+    queryWaitingAwards(deps, seats),
   ]);
   return { unsigned, earlierAwards };
 }
@@ -162,7 +160,7 @@ function fitEarlierAwards<Item>(
   held: readonly CutList<unknown>[],
 ): { items: Item[]; hasMore: boolean } {
   const reviewCount = held.flatMap((list) => list.items).length;
-  const room = hasRole(seats, "reviewer") ? maxRows.earlierAwards : Math.max(0, maxRows.reviewsAndAwards - reviewCount);
+  const room = hasRole(seats, "reviewer") ? items.length : Math.max(0, maxRows.reviewsAndAwards - reviewCount);
   return { items: items.slice(0, room), hasMore: hasMore || items.length > room };
 }
 

@@ -15,6 +15,7 @@ import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createAwardListMethods } from "./dynamo-award-lists.ts";
 import { listAwardHistory } from "./dynamo-past-awards.ts";
+import { buildQueueKeys } from "./queue-keys.ts";
 import { buildRegisterKeys } from "./register-keys.ts";
 
 const Owner = EarlierAward.pick({ organisationId: true });
@@ -60,11 +61,9 @@ export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwar
   },
   listByOrganisation: async (organisationId) =>
     (await listAwardHistory(table, organisationId)).filter((row) => row.state !== undefined),
-  listByState: (state, limit) => {
+  listByState: (state) => {
     const query = { index: "byQueue", partition: entryKeys.queueOfEarlierAwards(state) } as const;
-    return state === "confirmed" && limit === undefined
-      ? table.queryTracked(EarlierAward, query)
-      : table.queryAllLagging(EarlierAward, query, limit);
+    return state === "confirmed" ? table.queryTracked(EarlierAward, query) : table.queryAllLagging(EarlierAward, query);
   },
   listPageByState: (state, cursor) =>
     table.queryLagging(EarlierAward, {
@@ -131,17 +130,12 @@ function buildPaperWrites(entry: EarlierAward, { paper, isRegrant }: Partial<Cor
 }
 
 async function buildWrites(table: WorkTable, entry: EarlierAward): Promise<TableWrite[]> {
-  const { id, organisationId, state, version, source, listed, entered, sent = entered } = entry;
-  // All provinces share the waiting queue, so a long list must not fill it.
-  const isQueued = state === "confirmed" || (state === "waiting" && (source ?? listed)?.isFirst !== false);
-  const queue = isQueued && {
-    queuePK: entryKeys.queueOfEarlierAwards(state),
-    queueSK: `${sent.at}#${id}`,
-  };
+  const { id, organisationId, version } = entry;
+  const unit = await table.get(Organisation, keys.organisation(organisationId));
   const put = {
     ...entryKeys.earlierAward(organisationId, id),
-    ...queue,
-    ...buildRegisterKeys(entry, await table.get(Organisation, keys.organisation(organisationId))),
+    ...buildQueueKeys(entry, unit),
+    ...buildRegisterKeys(entry, unit),
     ...entry,
     version: version + 1,
   };

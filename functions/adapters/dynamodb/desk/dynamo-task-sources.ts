@@ -117,7 +117,12 @@ export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: O
     listPendingProposals: dynamoSeatChanges(table).listPending,
     findEarlierAward: (unitId, id) => table.get(EarlierAward, entryKeys.earlierAward(unitId, id)),
     findEarlierAwardById: dynamoEarlierAwards(table, clock).find,
-    listEarlierAwards: dynamoEarlierAwards(table, clock).listByState,
+    listWaitingAwards: (province, limit) =>
+      table.queryAllLagging(
+        EarlierAward,
+        { index: "byPlace", partition: indexPartitions.placeOfWaitingAwards(province) },
+        limit,
+      ),
     listStalls: dynamoStalls(table).listBySeverity,
     listOpenObjections: (cursor) => listObjectionPage(table, cursor),
     listMissedDrafts: dynamoStalls(table).listMissedDrafts,

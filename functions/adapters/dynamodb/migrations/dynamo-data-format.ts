@@ -20,6 +20,7 @@ import { listOpenQuestions } from "./list-open-questions.ts";
 import { numberNominations } from "./number-nominations.ts";
 import { copyFormerNames } from "./papers/copy-former-names.ts";
 import { countVoidedLines } from "./papers/count-voided-lines.ts";
+import { keyWaitingAwards } from "./papers/key-waiting-awards.ts";
 import { markBlankPapers } from "./papers/mark-blank-papers.ts";
 import { indexPhones } from "./registry/index-phones.ts";
 import { linkLoadedMergers } from "./registry/link-loaded-mergers.ts";
@@ -87,6 +88,7 @@ const implementations: Readonly<Record<TableMigrationName, (context: MigrationCo
   "count-voided-lines": countVoidedLines,
   "mark-emailed-receipts": markEmailedReceipts,
   "move-applicant-pledges": moveApplicantPledges,
+  "key-waiting-awards": keyWaitingAwards,
 };
 
 /** Creates the store that reads the table's data format version and runs its migrations. */
