@@ -6,6 +6,7 @@ import { showHome } from "#functions/home/show-home.handler.ts";
 import { maxWaitingAwards } from "#functions/work/records/query-waiting-awards.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
+import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { aPageRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -20,9 +21,11 @@ const [ofKonTum, ofDesk] = [100, 101];
 /** Gia Lai's reviewer has entered more than a home page reads. Kon Tum's entry and the desk's come after them. */
 beforeAll(async () => {
   deps = await homeFixture();
+  const unit = { id: "htx-gia-lai", kind: "cooperative", name: "HTX Mẫu", province: "Gia Lai", from: "2000-01-01" };
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
   const entered = { by: signedInAs("binh").person, at: deps.clock.now() };
   for (let number = 1; number <= maxWaitingAwards + 1; number += 1)
-    await deps.enterEarlierAward(number, { organisationId: "htx-khac", entered });
+    await deps.enterEarlierAward(number, { organisationId: unit.id, entered });
   await deps.enterEarlierAward(ofKonTum);
   await deps.enterEarlierAward(ofDesk, { organisationId: nationalAllianceId });
 });
