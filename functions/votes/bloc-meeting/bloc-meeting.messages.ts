@@ -95,7 +95,7 @@ export const blocMeetingMessages = defineMessages({
     obstacles: {
       empty: "Không có hồ sơ nào đang chờ bình xét.",
       score:
-        "Điểm thẩm định của một hồ sơ đang được sửa. Xin gửi kết quả sau khi Liên minh tỉnh xác nhận hoặc rút đề nghị sửa điểm.",
+        "Điểm thẩm định của một hồ sơ đang được sửa. Xin gửi kết quả sau khi đề nghị sửa điểm được xác nhận hoặc rút lại.",
       cancelled:
         "Một phiên bỏ phiếu kín về các hồ sơ này đã bị hủy sau khi có người bỏ phiếu, nên không thể thay bằng kết quả cuộc họp. Xin mở phiên bỏ phiếu mới. Nếu có thành viên chưa có người bỏ phiếu, xin đề nghị cử người trước.",
       regulation:
@@ -201,7 +201,7 @@ export const blocMeetingMessages = defineMessages({
     obstacles: {
       empty: "No nominations are waiting for a vote.",
       score:
-        "A dossier’s score is being corrected. Send the result once the province’s alliance has confirmed or withdrawn the correction.",
+        "A dossier’s score is being corrected. Send the result once the correction is confirmed or withdrawn.",
       cancelled:
         "A secret ballot on these nominations was cancelled after voting began, so a meeting cannot replace it. Open a new ballot. If a member has no voter, ask for one to be appointed first.",
       regulation:

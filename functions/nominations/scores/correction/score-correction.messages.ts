@@ -25,7 +25,7 @@ export const scoreCorrectionMessages = defineMessages({
     outdated: "Hồ sơ vừa thay đổi, nên chưa ghi gì. Xin xem lại dưới đây.",
     blocWaits: (names: string) => `Điểm thẩm định đang được sửa: ${names}`,
     blocWaitsNext:
-      "Khối mở phiên bỏ phiếu hoặc ghi kết quả cuộc họp được ngay khi Liên minh tỉnh xác nhận hoặc rút đề nghị sửa điểm.",
+      "Khối mở phiên bỏ phiếu hoặc ghi kết quả cuộc họp được ngay khi đề nghị sửa điểm được xác nhận hoặc rút lại.",
     errors: {
       unchanged: "Điểm này trùng với điểm đang ghi",
       unchangedPoints: "Chưa có tiêu chí nào khác với điểm đang ghi",
@@ -61,7 +61,7 @@ export const scoreCorrectionMessages = defineMessages({
     outdated: "The dossier has just changed, so nothing was saved. Check it again below.",
     blocWaits: (names) => `An appraised score is being corrected: ${names}`,
     blocWaitsNext:
-      "The bloc can open its vote or record a meeting as soon as the province’s alliance confirms or withdraws the correction.",
+      "The bloc can open its vote or record a meeting as soon as the correction is confirmed or withdrawn.",
     errors: {
       unchanged: "This is the score that is already recorded",
       unchangedPoints: "Every criterion has the points that are already recorded",

@@ -34,6 +34,7 @@ import {
 import { voteMessages } from "../votes.messages.ts";
 import type { OpenSessionInput } from "./build-session.ts";
 import { checkSessionEligibility, type SessionEligibility } from "./check-session-eligibility.ts";
+import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
@@ -50,7 +51,7 @@ import {
 import { openSession } from "./start-session.ts";
 
 type OpenSessionRequest = Pick<SignedInRequest, "method" | "query" | "form" | "pageContext" | "viewer">;
-type FormContext<List extends WaitingList = WaitingList> = {
+type FormContext<List extends WaitingList = WaitingList | WaitingListWithHistory> = {
   readonly request: OpenSessionRequest;
   readonly season: Season;
   readonly body: SessionBody;
@@ -78,14 +79,14 @@ export async function openSessionRoute(deps: OpenSessionDeps, request: OpenSessi
   if (!season) throw new NotFound("The requested season was not found");
   const body = await loadRequestedBody(deps, request, season);
 
-  // Only opening a session needs the earlier ones, so a GET reads less.
-  if (request.method === "GET") {
+  // The council has no places to count, so its blank form needs no earlier session.
+  if (request.method === "GET" && body.kind === "council") {
     const waiting = await loadWaitingList(deps, season, body);
     return showBlankForm(deps, { request, season, body, waiting });
   }
 
-  const waiting = await loadWaitingListWithHistory(deps, season, body);
-  return answerPostedForm(deps, { request, season, body, waiting });
+  const context = { request, season, body, waiting: await loadWaitingListWithHistory(deps, season, body) };
+  return request.method === "GET" ? showBlankForm(deps, context) : answerPostedForm(deps, context);
 }
 
 async function showBlankForm(deps: OpenSessionDeps, context: FormContext): Promise<Reply> {
@@ -228,6 +229,7 @@ function renderForm(
     bodyName: bodyDisplayName(context),
     seasonName: season.name,
     unrepresented,
+    lackOfPlaces: describeLackOfPlaces(context, eligibility),
     awaitingScore: selectAwaitingScore(waiting.nominations),
     ...(mayRecordMeeting && { meetingPath: newMeetingPath(season, body.cluster) }),
     eligible,
@@ -238,6 +240,15 @@ function renderForm(
     form: { ...blank, input, errors },
   };
   return htmlReply(request.pageContext, OpenSessionPage, props, status);
+}
+
+/** Says in advance what would refuse the whole list. */
+function describeLackOfPlaces(context: FormContext, { eligible, rules }: SessionEligibility): string | undefined {
+  const { request, season, body, waiting } = context;
+  if (!("ofYear" in waiting)) return undefined;
+
+  const error = validatePlaces(withFlagPlaces({ season, body, waiting }, [...eligible], rules), season);
+  return error && explainErrors([error], request.pageContext.language)[0]?.message;
 }
 
 /** No meeting may replace a cancelled ballot, except for a nominee who has too few voters for a secret one. */

@@ -34,6 +34,8 @@ type Props = {
   readonly seasonName: string;
   /** A bloc's units without a voter. */
   readonly unrepresented?: readonly string[];
+  /** Why the places that are left do not allow a vote on the whole list. */
+  readonly lackOfPlaces?: string | undefined;
   /** The nominations whose corrected score the vote must wait for. */
   readonly awaitingScore?: readonly ListedNomination[];
   /** Where the leader of a bloc or a cluster records a meeting instead. */
@@ -67,6 +69,11 @@ export function OpenSessionPage(props: Props) {
       {unrepresented.length > 0 && (
         <Notice kind="warning" title={blocVoteMessages[language].unrepresented(unrepresented.join("; "))}>
           <p>{blocVoteMessages[language].unrepresentedNext}</p>
+        </Notice>
+      )}
+      {props.lackOfPlaces !== undefined && (
+        <Notice kind="warning" title={props.lackOfPlaces}>
+          <p>{messages.placesTaken}</p>
         </Notice>
       )}
       {eligible.length === 0 ? (

@@ -31,6 +31,8 @@ export const openingMessages = defineMessages({
       keptReasonHint:
         "Cần khi bỏ chọn đề nghị nào. Đơn vị đề nghị nhận lý do này qua thư; trang phiên và biên bản cũng ghi.",
       empty: "Không có hồ sơ nào đang chờ đơn vị này bình xét trong đợt này.",
+      placesTaken:
+        "Phiên hoặc cuộc họp chưa có kết quả đang giữ các suất mà nó có thể trao. Suất đã trao không được bầu lại: nếu đơn vị được chọn rút đề nghị sau khi có kết quả, suất đó để trống.",
       allLeftOut: "Các hồ sơ đang chờ đều chưa đưa ra bỏ phiếu được.",
       electorate: "Thành phần bỏ phiếu",
       electorateColumns: { name: "Họ và tên", recused: "Không bỏ phiếu cho" },
@@ -155,6 +157,8 @@ export const openingMessages = defineMessages({
       keptReasonHint:
         "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
       empty: "No nominations from this season are waiting for this body.",
+      placesTaken:
+        "A vote or meeting that has no result yet holds the places that it may give. A place that was given is not voted on again: if its winner withdraws after the result, it stays empty.",
       allLeftOut: "None of the waiting nominations can be put to a ballot yet.",
       electorate: "Electorate",
       electorateColumns: { name: "Name", recused: "Does not vote on" },

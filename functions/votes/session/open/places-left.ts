@@ -6,7 +6,6 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { resolveSessionRules } from "../applicable-rule.rules.ts";
 import type { PlaceHolders } from "../places.rules.ts";
 import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
-import type { SessionFormError } from "./session-form.rules.ts";
 
 type PlaceDeps = Pick<Deps, "clock" | "registry" | "sessions">;
 
@@ -19,31 +18,27 @@ export async function findPlacesLeft(
   if (!competition) return undefined;
 
   const { season, group } = competition;
-  return { group, isFull: (await findLackOfPlaces(deps, [nomination], season, group)) !== undefined };
+  return { group, isFull: await isFullFor(deps, nomination, season, group) };
 }
 
 /** Asks the rule of the form that opens a vote, which also knows the places of each kind of nominee. */
-export async function findLackOfPlaces(
+async function isFullFor(
   deps: PlaceDeps,
-  nominations: readonly Pick<Nomination, "award" | "nominee">[],
+  { award, nominee }: Nomination,
   season: Season,
   cluster: Cluster,
-): Promise<SessionFormError | undefined> {
+): Promise<boolean> {
   const { allianceId } = season;
   const ofYear = await loadFinishedVotes(deps, cluster.id, season);
-  if (ofYear.earlier.length + ofYear.meetings.length === 0) return undefined;
+  if (ofYear.earlier.length + ofYear.meetings.length === 0) return false;
 
   const regulations = allianceId === undefined ? await deps.registry.listRegulations() : [];
-  const candidates = nominations.map(({ award, nominee: { name, organisationId } }) => ({
-    award,
-    name,
-    organisationId,
-  }));
+  const candidates = [{ award, name: nominee.name, organisationId: nominee.organisationId }];
   const votingBody = { allianceId, body: "cluster", clusterId: cluster.id } as const;
   const rules = resolveSessionRules(votingBody, candidates, toLocalDate(deps.clock.now()), regulations);
 
   const list = withFlagPlaces({ season, body: { kind: "cluster", cluster }, waiting: { ofYear } }, candidates, rules);
-  return validatePlaces(list, season);
+  return validatePlaces(list, season) !== undefined;
 }
 
 /** An unfinished vote, or a meeting that is sent back, may yet leave its places free. */

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { parse } from "node-html-parser";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
 import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
@@ -221,6 +221,29 @@ it("a nomination that arrives after the last flag is the desk's task at once, an
   const listKinds = async (who: string) => (await loadTasks(deps, signedInAs(who))).rows.map(({ kind }) => kind);
   expect(await listKinds("an-lam-dong")).not.toContain("clusterSession");
   expect(await listKinds("desk")).toContain("stalled");
+});
+
+describe("the blank form that opens a cluster's vote", () => {
+  const noFlag = "Cụm đã đề nghị đủ số Cờ thi đua của năm nay";
+  async function readForm() {
+    await deps.nominate(2, "gia-lai", inCluster);
+    const query = new URLSearchParams({ season: "nam-2022", body: "cluster" });
+    return parsePage(await openSessionRoute(deps, aSignedInRequest(signedInAs("an-lam-dong"), { query }))).text;
+  }
+
+  it.each([1, 2])("says whether one of %i flags is left after the first was given", async (flags) => {
+    await setFlags(flags);
+    await awardFirstFlag();
+    const text = await readForm();
+    expect([text.includes(noFlag), text.includes("suất đó để trống")]).toEqual([flags === 1, flags === 1]);
+  });
+
+  it("says that none is left while a running vote holds the last", async () => {
+    await setFlags(1);
+    await deps.nominate(1, "kon-tum", inCluster);
+    await deps.open(1);
+    expect(await readForm()).toContain(noFlag);
+  });
 });
 
 it("the board leads to the form that ends a nomination, also if several lack a flag", async () => {
