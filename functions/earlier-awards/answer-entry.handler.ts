@@ -7,6 +7,7 @@ import { Forbidden, InvalidInput } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -15,13 +16,7 @@ import { confirmOthersOfAnswer } from "./confirm-together.ts";
 import { isPartlyConfirmed } from "./correction/confirm-correction.ts";
 import { finishCorrection } from "./correction/finish-renumbering.ts";
 import { type LinkedCorrections, loadLinkedCorrections, renumberTogether } from "./correction/linked-corrections.ts";
-import {
-  type EntryAction,
-  findConfirmerSeat,
-  listEntryActions,
-  type PaperLine,
-  selectConfirmable,
-} from "./earlier-award.rules.ts";
+import { type EntryAction, listEntryActions, type PaperLine, selectConfirmable } from "./earlier-award.rules.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage, type EntryPageProps } from "./entry.page.tsx";
 import { loadEntry } from "./load-entries.ts";
@@ -37,6 +32,7 @@ const dependencies = [
   providers.nominations,
   providers.publicUrl,
   providers.registry,
+  providers.stalls,
   providers.submissions,
   providers.uploadInbox,
 ];

@@ -3,12 +3,13 @@ import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
 import { extendCorrection } from "./correction/build-correction.ts";
 import { isNewNumberTaken, prepareCorrection } from "./correction/confirm-correction.ts";
-import { findConfirmerSeat, summariseEntry } from "./earlier-award.rules.ts";
+import { summariseEntry } from "./earlier-award.rules.ts";
 import { findRecordedDuplicate, loadUnitScope, markIfInRegistryFile } from "./load-entries.ts";
 import { findNextInLine, loadUncorrectedLines, loadWaitingTogether } from "./paper-lines.ts";
 

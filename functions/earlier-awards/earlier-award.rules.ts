@@ -1,48 +1,22 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { findAllianceManagerSeat, findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import { findAllianceManagerSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
+import {
+  findConfirmerSeat,
+  findJudgeSeat,
+  type UnitScope,
+} from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { listAwardNames } from "#schemas/catalogue/award-names.ts";
 import { grantedAwardCodes } from "#schemas/catalogue/awards.ts";
-import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
-import { isAllianceOwnEntry } from "#schemas/earlier-awards/confirming-province.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
-import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
-import { type Case, isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
+import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { slugify } from "#schemas/values/normalise-text.ts";
-
-/** An organisation and the alliance that is responsible for it today. */
-export type UnitScope = { readonly unit: Organisation; readonly allianceId: string | undefined };
 
 /** Returns the seat with which the viewer sees and enters a unit's earlier awards. */
 export const findEntrySeat = (viewer: Viewer, { unit, allianceId }: UnitScope): PersonRole | undefined =>
   findViewerSeat(viewer, ["officer"], unit.id) ?? findAllianceManagerSeat(viewer, allianceId);
-
-/** Returns the seat that oversees an entry. */
-export const findOverseerSeat = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
-  isAllianceOwnEntry(scope.unit, entry) ? findDeskSeat(viewer) : findAllianceManagerSeat(viewer, scope.allianceId);
-
-export const toEntryCase = (entry: EarlierAward, { id, kind }: Organisation): Case => ({
-  nominee: { kind: entry.nomineeKind, name: entry.nominee, organisationId: entry.organisationId },
-  correctedName: entry.corrects?.before.name,
-  ownerId: id,
-  allianceId: kind === "unit" ? nationalAllianceId : undefined,
-});
-
-const findJudgeSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
-  isOwnDeskCase(toEntryCase(entry, scope.unit), viewer) ? undefined : findOverseerSeat(viewer, scope, entry);
-
-/**
- * Returns the seat with which the viewer may confirm or refuse an entry. They must be independent of its authors, who
- * include the recorder of a corrected line that nobody else has checked.
- */
-export const findConfirmerSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
-  [entry.entered, entry.sent, entry.corrects?.recorder].every(
-    (act) => !act || areIndependent(act.by, viewer.person, act.at),
-  )
-    ? findJudgeSeat(viewer, scope, entry)
-    : undefined;
 
 /** An entry among the lines of its paper, named with its unit. */
 export type PaperLine = { readonly entry: EarlierAward; readonly label: string; readonly mayConfirm: boolean };
@@ -80,12 +54,6 @@ export const summariseEntry = (entry: EarlierAward, unit: Organisation): string 
 /** Selects the waiting lines that one tick confirms with an entry. A correction has no such tick. */
 export const selectConfirmable = ({ corrects }: EarlierAward, lines: readonly PaperLine[]): PaperLine[] =>
   corrects ? [] : lines.filter(({ mayConfirm }) => mayConfirm);
-
-/** Names what waits for confirmation. One line stands for all that were recorded with it. */
-export function nameWaitingWork({ source, listed, number, nominee }: EarlierAward): string {
-  if (listed) return "Các tên trong sổ khen thưởng cũ";
-  return source ? `Các tên trong Quyết định số ${number}` : nominee;
-}
 
 export const hasSameFacts = (a: EarlierAward, b: EarlierAward): boolean =>
   (["nominee", "namesake", "award", "year", "number", "date", "issuer"] as const).every((name) => a[name] === b[name]);

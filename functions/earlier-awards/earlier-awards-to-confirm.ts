@@ -2,10 +2,10 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Page } from "#functions/ports/paging.ts";
+import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
-import { findConfirmerSeat } from "./earlier-award.rules.ts";
 import { loadUnitScopes } from "./load-entries.ts";
 
 /** An earlier award that waits for confirmation, with its organisation. Its page is `/earlier-awards/{id}`. */

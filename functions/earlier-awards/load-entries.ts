@@ -5,13 +5,14 @@ import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { UnitScope } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { isOpenEntry, listFormerWordings, toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
 import { findSameAward, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
-import { findEntrySeat, type UnitScope } from "./earlier-award.rules.ts";
+import { findEntrySeat } from "./earlier-award.rules.ts";
 
 type EntryDeps = Pick<Deps, "clock" | "earlierAwards" | "registry">;
 

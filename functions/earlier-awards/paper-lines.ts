@@ -1,5 +1,6 @@
 import { findAllianceManagerSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findConfirmerSeat, type UnitScope } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { chooseFirstInLine, selectPart } from "#schemas/earlier-awards/award-list.rules.ts";
 import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -11,7 +12,7 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import { listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { isUncorrected } from "./correction/correction.rules.ts";
-import { findConfirmerSeat, type PaperLine, type UnitScope } from "./earlier-award.rules.ts";
+import type { PaperLine } from "./earlier-award.rules.ts";
 import { loadUnitScopes } from "./load-entries.ts";
 
 type LineDeps = Pick<Deps, "clock" | "earlierAwards" | "registry" | "submissions">;

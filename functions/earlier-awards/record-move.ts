@@ -4,6 +4,9 @@ import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
+import { findOverseerSeat, type UnitScope } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
+import { earlierAwardWork } from "#functions/who-may-act/earlier-awards/earlier-award-work.rules.ts";
+import { escalateEntry } from "#functions/who-may-act/earlier-awards/escalate-entry.ts";
 import { loadPeopleWho } from "#functions/who-may-act/load-people-who.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -11,8 +14,7 @@ import type { Person, PersonRole, Seat } from "#schemas/registry/registry.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { prepareCorrection, spreadCorrectedNumber } from "./correction/confirm-correction.ts";
-import { earlierAwardWork } from "./earlier-award-work.rules.ts";
-import { findEntrySeat, findOverseerSeat, summariseEntry, type UnitScope } from "./earlier-award.rules.ts";
+import { findEntrySeat, summariseEntry } from "./earlier-award.rules.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
 import { findRecordedDuplicate, markIfInRegistryFile } from "./load-entries.ts";
 import { findNextInLine } from "./paper-lines.ts";
@@ -20,7 +22,7 @@ import { markVoidedGrant } from "./void-grant.ts";
 
 export type RecordDeps = Pick<
   Deps,
-  "clock" | "earlierAwards" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions"
+  "clock" | "earlierAwards" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "stalls" | "submissions"
 >;
 
 export const confirmation = { action: "confirm", state: "confirmed", recordedAs: "answered" } as const;
@@ -72,6 +74,7 @@ export async function recordMove(
     },
   });
 
+  await escalateEntry(deps, scope, next);
   await markVoidedGrant(deps, next);
   await spreadCorrectedNumber(deps, next);
   await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));

@@ -3,7 +3,6 @@ import { draftingWork } from "#functions/decisions/draft/drafting-work.rules.ts"
 import { certificateWork } from "#functions/decisions/keys/certificate-work.rules.ts";
 import { replacementWork } from "#functions/decisions/replace/replacement.rules.ts";
 import { awaitedSignatureWork, signatureWork } from "#functions/decisions/sign/signature-work.rules.ts";
-import { earlierAwardWork } from "#functions/earlier-awards/earlier-award-work.rules.ts";
 import { factsWork } from "#functions/nominations/achievement-report/assisted-writing/facts-work.rules.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
 import { duplicateWork, freezeWork, lateAwardRefusalWork } from "#functions/nominations/concerns/block-work.rules.ts";
@@ -25,6 +24,7 @@ import { voteOpeningWork } from "#functions/votes/session/open/opening-work.rule
 import { tieWork } from "#functions/votes/tie/tie-work.rules.ts";
 import { turnoutWork } from "#functions/votes/turnout/turnout-work.rules.ts";
 import type { Work } from "#functions/who-may-act/asked/task.rules.ts";
+import { earlierAwardWork } from "#functions/who-may-act/earlier-awards/earlier-award-work.rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { DossierRecord, WorkRecords, WorkRecordType } from "#schemas/work/work-records.ts";
 import { joinWork } from "./registry/join-work.rules.ts";

@@ -3,7 +3,7 @@ import { Instant, Slug } from "../primitives.ts";
 import { RoleName } from "../registry/registry.ts";
 
 /**
- * The sweep's pointer to a record whose work is late, or is the desk's or the administrators'. It lets a page find that
+ * A pointer to a record whose work is late, or is the desk's or the administrators'. It lets a page find that
  * work without a query for each type of record.
  */
 export const Escalation = z.object({
@@ -22,3 +22,6 @@ export const Escalation = z.object({
   seenAt: Instant,
 });
 export type Escalation = z.infer<typeof Escalation>;
+
+/** How many escalations of one type a page loads. One more of each kind is stored, to show the cut. */
+export const maxEscalationsPerType = 8;

@@ -7,7 +7,7 @@ import type { ItemKey } from "./keys.ts";
 type Condition =
   | "absent"
   | "present"
-  | { readonly version: number }
+  | { readonly version: number | undefined }
   | { readonly state: string; readonly version?: number | undefined }
   | { readonly at: string }
   | { readonly until: string | undefined }

@@ -1,6 +1,7 @@
 import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry, isVoided, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -10,7 +11,6 @@ import type { DecisionNumber, Id } from "#schemas/primitives.ts";
 import { type CertificateWording, pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type NumberAndDate, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
-import { findConfirmerSeat } from "../earlier-award.rules.ts";
 import { loadUnitScope } from "../load-entries.ts";
 import { citeCorrectedPaper, isUncorrected } from "./correction.rules.ts";
 

@@ -4,11 +4,11 @@ import {
   startSweepBudget,
 } from "#functions/nominations/province-submission/finish-issue.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import { confirmOthersOfAnswer } from "../confirm-together.ts";
-import { findConfirmerSeat } from "../earlier-award.rules.ts";
 import { findRecordedDuplicate, loadUnitScopes } from "../load-entries.ts";
 import { confirmation, recordMove, type RecordDeps } from "../record-move.ts";
 import { isPartlyConfirmed } from "./confirm-correction.ts";

@@ -6,13 +6,13 @@ import {
 } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { isOpenEntry } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Account } from "#schemas/registry/registry.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
-import { findConfirmerSeat } from "../earlier-award.rules.ts";
 import { findRecordedDuplicate, loadUnitScopes } from "../load-entries.ts";
 import { toRenumbering } from "./confirm-correction.ts";
 import type { LinkedDecisions, WaitingCorrection } from "./correction.rules.ts";

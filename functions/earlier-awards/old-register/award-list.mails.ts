@@ -1,12 +1,12 @@
 import { buildRoleMail } from "#functions/auth/role-email.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { formatNoticeReason, holdForDigest } from "#functions/platform/mails/notice.mails.ts";
+import { nameWaitingWork } from "#functions/who-may-act/earlier-awards/earlier-award-work.rules.ts";
 import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { nameWaitingWork } from "../earlier-award.rules.ts";
 
 const open = "Đăng nhập và xem danh sách";
 

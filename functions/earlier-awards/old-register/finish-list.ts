@@ -3,6 +3,8 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
+import { earlierAwardWork } from "#functions/who-may-act/earlier-awards/earlier-award-work.rules.ts";
+import { escalateEntry } from "#functions/who-may-act/earlier-awards/escalate-entry.ts";
 import { chooseFirstInLine, toListedEntry } from "#schemas/earlier-awards/award-list.rules.ts";
 import type { AwardList } from "#schemas/earlier-awards/award-list.ts";
 import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -10,12 +12,14 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { secondsBetween } from "#schemas/values/dates.ts";
-import { earlierAwardWork } from "../earlier-award-work.rules.ts";
 import { summariseEntry } from "../earlier-award.rules.ts";
 import { loadUnitScope } from "../load-entries.ts";
 import { listWaitingMail } from "./award-list.mails.ts";
 
-type FinishDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "nominations" | "publicUrl" | "registry">;
+type FinishDeps = Pick<
+  Deps,
+  "clock" | "earlierAwards" | "hasher" | "nominations" | "publicUrl" | "registry" | "stalls"
+>;
 
 /** A request has 28 seconds, and the seat log takes one withdrawal at a time. */
 export const requestBudgetSeconds = 10;
@@ -47,6 +51,8 @@ async function writeEntries(deps: FinishDeps, list: AwardList): Promise<void> {
 
   const firstEntry = first && toListedEntry(list, first, { isFirst: true });
   if (firstEntry && !written.has(firstEntry.id)) await write(firstEntry);
+  if (firstEntry) await escalateEntry(deps, await loadUnitScope(deps, await loadUnit(deps, firstEntry)), firstEntry);
+
   const mails = firstEntry ? await buildRequestMails(deps, list, firstEntry) : [];
   await earlierAwards.saveList({ ...list, state: "loaded", pending: [] }, mails);
 }

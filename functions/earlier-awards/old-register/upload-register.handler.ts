@@ -27,6 +27,7 @@ const dependencies = [
   providers.publicUrl,
   providers.readTable,
   providers.registry,
+  providers.stalls,
 ];
 
 type UploadDeps = DepsFrom<typeof dependencies>;

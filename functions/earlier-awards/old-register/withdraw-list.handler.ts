@@ -32,6 +32,7 @@ const dependencies = [
   providers.nominations,
   providers.publicUrl,
   providers.registry,
+  providers.stalls,
 ];
 
 type ListDeps = DepsFrom<typeof dependencies>;

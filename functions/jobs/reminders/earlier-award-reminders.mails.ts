@@ -1,8 +1,8 @@
-import { nameWaitingWork } from "#functions/earlier-awards/earlier-award.rules.ts";
 import { deadlinePhrase } from "#functions/platform/mails/deadline-phrase.rules.ts";
 import { buildMail } from "#functions/platform/mails/envelope.mails.ts";
 import { paragraph } from "#functions/platform/mails/mail-body.ts";
 import { holdForDigest } from "#functions/platform/mails/notice.mails.ts";
+import { nameWaitingWork } from "#functions/who-may-act/earlier-awards/earlier-award-work.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";

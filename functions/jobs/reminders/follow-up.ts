@@ -1,4 +1,5 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import { findLastAskedRole, selectFirstEscalations } from "#functions/who-may-act/asked/escalate.ts";
 import { loadAsked } from "#functions/who-may-act/asked/load-asked.ts";
 import {
   findNewsTime,
@@ -10,7 +11,6 @@ import {
   type Work,
 } from "#functions/who-may-act/asked/task.rules.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
-import { maxEscalationsPerType } from "#functions/work/records/load-escalated.ts";
 import { findAppointmentWork } from "#functions/work/records/unassignable-work.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { RoleName } from "#schemas/registry/registry.ts";
@@ -102,14 +102,6 @@ async function sendOwnMails<Type extends WorkRecordType>(
   return sendNewMails(deps, await buildMails(deps, record, round));
 }
 
-/** Undefined while only those responsible are asked. */
-async function findLastAskedRole(deps: ReminderDeps, work: Work): Promise<RoleName | undefined> {
-  if (work.isStage || !work.takesOver) return work.deadline?.passedOn?.to;
-  const { responsible, successors } = await loadAsked(deps, work);
-  const role = (successors[0] ?? responsible[0])?.role?.role;
-  return work.takesOver.some(({ seat }) => seat.role === role) ? role : undefined;
-}
-
 function noteWork(findings: Findings, pointer: RecordPointer, work: ListedWork, now: Instant): void {
   noteNews(findings, work, now);
   noteEscalation(findings, pointer, work, now);
@@ -161,12 +153,8 @@ export async function saveEscalations(
   { escalations, followedKeys }: Findings,
 ): Promise<void> {
   const found = [...escalations.values()];
-  const stored = await stalls.listEscalations();
   const seenKeys = followedKeys.union(new Set(found.map(recordKey)));
-  const unseen = stored.filter(
-    (one) => addSeconds(one.seenAt, keepUnseenSeconds) > clock.now() && !seenKeys.has(recordKey(one)),
-  );
-  const lists = Map.groupBy([...found, ...unseen], (one) => `${one.type} ${one.kind} ${one.to} ${one.isListed}`);
-  const kept = [...lists.values()].flatMap((list) => list.slice(0, maxEscalationsPerType + 1));
-  if (kept.length + stored.length > 0) await stalls.saveEscalations(kept);
+  const isUnseen = (one: Escalation) =>
+    addSeconds(one.seenAt, keepUnseenSeconds) > clock.now() && !seenKeys.has(recordKey(one));
+  await stalls.updateEscalations((stored) => selectFirstEscalations([...found, ...stored.filter(isUnseen)]));
 }

@@ -26,6 +26,7 @@ export const submissionProviders = [
   providers.readTable,
   providers.registry,
   providers.sessions,
+  providers.stalls,
   providers.submissions,
   providers.uploadInbox,
 ];

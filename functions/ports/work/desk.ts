@@ -9,6 +9,8 @@ import type { BatchPosition, Lagging, Page } from "../paging.ts";
  * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read only what they
  * show.
  */
+export type EscalationsChange = (stored: readonly Escalation[]) => readonly Escalation[];
+
 export type StallStore = {
   /** Lists one page of stalls, most severe first. */
   readonly listBySeverity: (limit: number, cursor?: string) => Lagging<Page<Stall>>;
@@ -23,8 +25,8 @@ export type StallStore = {
   readonly saveMissedDrafts: (missed: MissedDrafts) => Promise<void>;
   /** Lists those of all seasons, from the query that also serves the open objections. */
   readonly listMissedDrafts: () => Lagging<MissedDrafts[]>;
-  /** Replaces the list of escalations. */
-  readonly saveEscalations: (escalations: readonly Escalation[]) => Promise<void>;
+  /** Replaces the list of escalations. It calls `change` again if somebody else has written meanwhile. */
+  readonly updateEscalations: (change: EscalationsChange) => Promise<void>;
   /** Uses the query that also serves the open objections. */
   readonly listEscalations: () => Lagging<Escalation[]>;
   /** Replaces the list of awaited approvals. */

@@ -200,8 +200,7 @@ export const blocMeetingMessages = defineMessages({
     },
     obstacles: {
       empty: "No nominations are waiting for a vote.",
-      score:
-        "A dossier’s score is being corrected. Send the result once the correction is confirmed or withdrawn.",
+      score: "A dossier’s score is being corrected. Send the result once the correction is confirmed or withdrawn.",
       cancelled:
         "A secret ballot on these nominations was cancelled after voting began, so a meeting cannot replace it. Open a new ballot. If a member has no voter, ask for one to be appointed first.",
       regulation:

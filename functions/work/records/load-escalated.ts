@@ -1,16 +1,13 @@
 import type { ListedWork, Work } from "#functions/who-may-act/asked/task.rules.ts";
 import { findBatchId } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
-import type { Escalation } from "#schemas/work/escalation.ts";
+import { type Escalation, maxEscalationsPerType } from "#schemas/work/escalation.ts";
 import { listWork } from "../kinds.rules.ts";
 import { loadObjectionWork } from "./load-blocked-work.ts";
 import { loadDossiers, type KnownRecords } from "./load-dossiers.ts";
 import { queryAwardsWaitingIn } from "./query-waiting-awards.ts";
 import { findAppointmentWork } from "./unassignable-work.ts";
 import type { WorkDeps } from "./work-deps.ts";
-
-/** How many escalations of one type a page loads. The sweep stores one more of each kind, to show the cut. */
-export const maxEscalationsPerType = 8;
 
 /** Loads the records that the sweep's escalations point to, and lists their work as it is now. */
 export async function loadEscalatedWork(

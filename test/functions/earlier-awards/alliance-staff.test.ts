@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { earlierAwardWork } from "#functions/earlier-awards/earlier-award-work.rules.ts";
+import { earlierAwardWork } from "#functions/who-may-act/earlier-awards/earlier-award-work.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { anId } from "#test/support/a-session.ts";
 import { secondReviewer } from "#test/support/one-province.ts";

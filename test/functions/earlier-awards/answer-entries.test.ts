@@ -5,7 +5,6 @@ import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/m
 import { followAnswers } from "#functions/adapters/dynamodb/migrations/follow-answers.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { buildMailsForWriter } from "#functions/nominations/dossier/recipients.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
@@ -71,9 +70,8 @@ it("asks about the next name of a list until none waits", async () => {
   expect(await listAsked()).toEqual([]);
 });
 
-it("keeps the desk's task after a refusal, without another sweep", async () => {
+it("gives the desk a one-person office's list, and keeps that task after a refusal, without a sweep", async () => {
   const [first = "", second = "", third = ""] = await commendThree();
-  await sweepDeadlines(deps);
   const listTasks = async () =>
     (await loadTasks(deps, signedInAs("desk"))).rows
       .filter(({ kind }) => kind === "earlierAward")

@@ -13,6 +13,7 @@ import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { addToEarlierAward } from "#functions/nominations/documents/earlier-award-scan.ts";
 import { checkEligibility } from "#functions/nominations/eligibility/eligibility.rules.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
+import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -222,6 +223,14 @@ it.each([
   await sweepDeadlines(deps);
   const { text } = parsePage(await showHome(deps, aSignedInRequest(signedInAs("desk"))));
   expect(text.match(/Chuyển đến ông\/bà vì [^.]+/gu)).toEqual([`Chuyển đến ông/bà vì ${reason}`]);
+});
+
+it("gives the desk at once two entries that the only reviewer sends at the same moment", async () => {
+  await Promise.all([send(1, {}, "lan"), send(2, { namesake: "Thủ kho" }, "lan")]);
+
+  const { rows } = await loadTasks(deps, signedInAs("desk"));
+  const tasks = rows.filter(({ kind }) => kind === "earlierAward").flatMap((row) => row.tasks);
+  expect(tasks.map(({ subject }) => subject.id).toSorted()).toEqual([anId("e", 1), anId("e", 2)]);
 });
 
 it("keeps the entries of two people of one name apart", async () => {

@@ -1,8 +1,9 @@
 import * as z from "zod";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
-import type { StallStore } from "#functions/ports/work/desk.ts";
+import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import type { EscalationsChange, StallStore } from "#functions/ports/work/desk.ts";
 import { MissedDrafts, rankStall, Stall } from "#schemas/nominations/stage.ts";
-import { Id } from "#schemas/primitives.ts";
+import { Id, PositiveInt } from "#schemas/primitives.ts";
 import { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
 import { Escalation } from "#schemas/work/escalation.ts";
 import { indexPartitions } from "../index-partitions.ts";
@@ -13,7 +14,8 @@ import { listDeskNotices } from "./desk-alerts.ts";
 /** The row of a nomination that is stalled, or once was. */
 const StallRow = z.object({ nominationId: Id, stall: Stall.optional() });
 
-const EscalationsRow = z.object({ escalations: z.array(Escalation) });
+/** The version is absent before data format 21. */
+const EscalationsRow = z.object({ escalations: z.array(Escalation), version: PositiveInt.optional() });
 
 const ApprovalsRow = z.object({ approvals: z.array(AwaitedApproval) });
 
@@ -54,17 +56,7 @@ export function dynamoStalls(table: WorkTable): StallStore {
     },
     listEscalations: async () =>
       (await listDeskNotices(table, EscalationsRow, "ESCALATIONS")).flatMap((row) => row.escalations),
-    saveEscalations: (escalations) => {
-      const put = {
-        PK: keys.sweepPosition().PK,
-        SK: "ESCALATIONS",
-        holderPK: indexPartitions.holderOfDeskAlerts(),
-        // Like the missed drafts, it sorts where many bounces cannot hide it.
-        holderSK: "NOTED",
-        escalations,
-      };
-      return table.write([{ put }]);
-    },
+    updateEscalations: (change) => retryOnConflict(() => updateEscalations(table, change)),
     listAwaitedApprovals: async () => (await table.get(ApprovalsRow, keys.awaitedApprovals()))?.approvals ?? [],
     saveAwaitedApprovals: (approvals) => table.write([{ put: { ...keys.awaitedApprovals(), approvals } }]),
     saveMany: async (updates) => {
@@ -73,4 +65,21 @@ export function dynamoStalls(table: WorkTable): StallStore {
       );
     },
   };
+}
+
+async function updateEscalations(table: WorkTable, change: EscalationsChange): Promise<void> {
+  const key = { PK: keys.sweepPosition().PK, SK: "ESCALATIONS" };
+  const { escalations: stored = [], version } = (await table.get(EscalationsRow, key)) ?? {};
+  const escalations = change(stored);
+  if (escalations.length + stored.length === 0) return;
+
+  const put = {
+    ...key,
+    holderPK: indexPartitions.holderOfDeskAlerts(),
+    // Like the missed drafts, it sorts where many bounces cannot hide it.
+    holderSK: "NOTED",
+    escalations,
+    version: (version ?? 0) + 1,
+  };
+  await table.write([{ put, when: { version } }]);
 }

@@ -1,7 +1,9 @@
+import { findResponsibleAlliance } from "#functions/campaigns/home-alliance.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { escalateEntry } from "#functions/who-may-act/earlier-awards/escalate-entry.ts";
 import { grantedAs } from "#schemas/catalogue/awards.ts";
 import { markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { AcceptedFile } from "#schemas/files/dossier.ts";
@@ -18,7 +20,7 @@ import { grantorAnswerMail } from "./answer.mails.ts";
 
 export type AnswerDeps = Pick<
   Deps,
-  "clock" | "earlierAwards" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "submissions"
+  "clock" | "earlierAwards" | "hasher" | "mailer" | "nominations" | "publicUrl" | "registry" | "stalls" | "submissions"
 >;
 
 /** Leaves a page time for its last batch and its reply. The reviewer's next press continues the work. */
@@ -102,7 +104,20 @@ export async function applyAnswer(
     await recordOnNomination(deps, submission, answer, outcome);
     return true;
   });
-  if (done.every(Boolean)) await deps.submissions.finishAnswer(answer);
+  if (!done.every(Boolean)) return;
+
+  if (firstId !== undefined) await escalateFirstLine(deps, firstId);
+  await deps.submissions.finishAnswer(answer);
+}
+
+/** One line stands for its whole paper among the waiting work. */
+async function escalateFirstLine(deps: AnswerDeps, entryId: string): Promise<void> {
+  const entry = await deps.earlierAwards.find(entryId);
+  const unit = entry && (await deps.registry.findOrganisation(entry.organisationId));
+  if (!entry || !unit) return;
+
+  const allianceId = (await findResponsibleAlliance(deps, unit))?.allianceId;
+  await escalateEntry(deps, { unit, allianceId }, entry);
 }
 
 type StoredOutcome = SubmissionAnswer["outcomes"][number];

@@ -8,6 +8,7 @@ import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import { escalateIfSkipped } from "#functions/who-may-act/asked/escalate.ts";
 import { isBarredAtDesk } from "#functions/who-may-act/own-case.ts";
 import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -28,10 +29,11 @@ import {
   refuseUnchanged,
 } from "./corrected-points.rules.ts";
 import { loadScoreLock, loadSecondScorers, type LockState } from "./load-correction.ts";
+import { scoreCorrectionWork } from "./score-correction-work.rules.ts";
 import { scoreCorrectionMessages } from "./score-correction.messages.ts";
 import { findScoreCorrectorSeat, isSecondScorer, type ProposedScore } from "./score-correction.rules.ts";
 
-const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions];
+const dependencies = [providers.clock, providers.nominations, providers.registry, providers.sessions, providers.stalls];
 type CorrectionDeps = DepsFrom<typeof dependencies>;
 
 type Context = LockState & {
@@ -173,6 +175,9 @@ async function saveStep(
   const events = [{ ...event, at, actor: actorFromSeat(seat) }];
   await saveEdit(deps, { before, after: { ...after, updatedAt: at }, events, beforeVote });
   await markBlocPause(deps, before);
+
+  const confirmation = scoreCorrectionWork({ nomination: after }, at).find(({ kind }) => kind === "score");
+  if (confirmation) await escalateIfSkipped(deps, { type: "dossier", id: after.id }, confirmation);
   return seeOther(routes.nomination(before.id));
 }
 

@@ -9,7 +9,6 @@ import { uploadRegister } from "#functions/earlier-awards/old-register/upload-re
 import { withdrawList } from "#functions/earlier-awards/old-register/withdraw-list.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
 import { finishFollowUps } from "#functions/jobs/finish-follow-ups.ts";
-import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { loadPastAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { loadDataSubject } from "#functions/personal-data/load-data-subject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -263,10 +262,9 @@ describe("a loaded list", () => {
     await withoutWrites(deps, () => expect(confirmAll(lan, entryIds[0])).rejects.toThrow("may not confirm"));
   });
 
-  it("is the desk's task in an office with one reviewer", async () => {
+  it("is the desk's task at once in an office with one reviewer", async () => {
     await endMaisRole();
     await load();
-    await sweepDeadlines(deps);
     const [task] = await listTasks(signedInAs("desk"));
     await confirmAll(signedInAs("desk"), task!.subject.id);
     expect(await listStates()).toEqual(["confirmed", "confirmed", "confirmed"]);

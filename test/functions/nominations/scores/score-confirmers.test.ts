@@ -5,9 +5,9 @@ import { afterEach, describe, expect, it } from "vitest";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { correctScore } from "#functions/nominations/scores/correction/correct-score.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
-import { maxEscalationsPerType } from "#functions/work/records/load-escalated.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { maxEscalationsPerType } from "#schemas/work/escalation.ts";
 import { aNominationInStage, stageRecordFor } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range, unitName } from "#test/support/bloc-fixture.ts";
@@ -35,6 +35,14 @@ async function openDossier() {
   const { body } = await showDossier(deps, deps.request("admin", `/nominations/${id}`, undefined, { id }));
   return parse(String(body));
 }
+
+it.each([
+  ["the desk's task at once in an office with one reviewer", [], true],
+  ["not the desk's task in an office with two", [secondReviewer], false],
+])("a score's correction is %s", async (_name, seats, isDeskAsked) => {
+  await correct(seats);
+  expect((await findTask("desk")) !== undefined).toBe(isDeskAsked);
+});
 
 describe("a score's correction that nobody confirms", () => {
   it("shows on its dossier that the desk has taken over from the reviewer", async () => {

@@ -706,7 +706,7 @@ describe("a blocked dossier", () => {
   it("is not listed again as other late work if it is a late duplicate", async () => {
     await duplicate();
     deps.setNow("2022-11-10T03:00:00.000Z");
-    await deps.stalls.saveEscalations([{ type: "dossier", id, isListed: true, seenAt: deps.clock.now() }]);
+    await deps.stalls.updateEscalations(() => [{ type: "dossier", id, isListed: true, seenAt: deps.clock.now() }]);
 
     const { text } = await openBoard();
     expect(text).toContain(stallMessages.vi.causes.duplicate);

@@ -1,6 +1,7 @@
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { earlierAwardWorkingDays } from "#schemas/catalogue/reminder-policy.ts";
 import { getConfirmingProvince } from "#schemas/earlier-awards/confirming-province.rules.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { nationalProvince } from "#schemas/registry/register-row.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -8,7 +9,7 @@ import { deadlineFacts } from "#schemas/rules/deadline.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { administratorSeat, deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { WorkRecords } from "#schemas/work/work-records.ts";
-import { findConfirmerSeat, nameWaitingWork, toEntryCase } from "./earlier-award.rules.ts";
+import { findConfirmerSeat, toEntryCase } from "./confirmer.rules.ts";
 
 export function earlierAwardWork(
   { entry, unit, allianceId }: WorkRecords["earlierAward"],
@@ -35,4 +36,10 @@ export function earlierAwardWork(
       digest: "never",
     },
   ];
+}
+
+/** Names what waits for confirmation. One line stands for all that were recorded with it. */
+export function nameWaitingWork({ source, listed, number, nominee }: EarlierAward): string {
+  if (listed) return "Các tên trong sổ khen thưởng cũ";
+  return source ? `Các tên trong Quyết định số ${number}` : nominee;
 }
