@@ -38,6 +38,7 @@ import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
 import { openSessionForm, toSessionForm } from "./open-form.rules.ts";
 import { OpenSessionPage } from "./open-session.page.tsx";
 import { openingMessages } from "./opening.messages.ts";
+import { placesMessages } from "./places.messages.ts";
 import { type PrepareSessionResult, prepareSession, validateScores } from "./prepare-session.ts";
 import { PreviewSessionPage } from "./preview-session.page.tsx";
 import { loadRequestedBody } from "./requested-body.ts";
@@ -164,6 +165,7 @@ function explainErrors(errors: readonly SessionFormError[], language: Language):
   const messages = {
     ...openingMessages[language].form.errors,
     ...meetingMessages[language].errors,
+    ...placesMessages[language].errors,
   };
   return errors.map(({ field, problem, names = [] }) => ({
     field,

@@ -26,6 +26,7 @@ import { meetingMessages } from "../meeting.messages.ts";
 import type { IneligibilityReason, IneligibleNomination } from "./eligibility.rules.ts";
 import type { openSessionForm } from "./open-form.rules.ts";
 import { openingMessages } from "./opening.messages.ts";
+import { placesMessages } from "./places.messages.ts";
 
 type Props = {
   /** The new session's id, generated in advance so that submitting the form twice opens only one session. */
@@ -73,7 +74,7 @@ export function OpenSessionPage(props: Props) {
       )}
       {props.lackOfPlaces !== undefined && (
         <Notice kind="warning" title={props.lackOfPlaces}>
-          <p>{messages.placesTaken}</p>
+          <p>{placesMessages[language].howTaken}</p>
         </Notice>
       )}
       {eligible.length === 0 ? (

@@ -31,8 +31,6 @@ export const openingMessages = defineMessages({
       keptReasonHint:
         "Cần khi bỏ chọn đề nghị nào. Đơn vị đề nghị nhận lý do này qua thư; trang phiên và biên bản cũng ghi.",
       empty: "Không có hồ sơ nào đang chờ đơn vị này bình xét trong đợt này.",
-      placesTaken:
-        "Phiên hoặc cuộc họp chưa có kết quả đang giữ các suất mà nó có thể trao. Suất đã trao không được bầu lại: nếu đơn vị được chọn rút đề nghị sau khi có kết quả, suất đó để trống.",
       allLeftOut: "Các hồ sơ đang chờ đều chưa đưa ra bỏ phiếu được.",
       electorate: "Thành phần bỏ phiếu",
       electorateColumns: { name: "Họ và tên", recused: "Không bỏ phiếu cho" },
@@ -62,11 +60,6 @@ export const openingMessages = defineMessages({
           `Không đưa được vào danh sách: ${names}. Lý do ở dưới; các đề nghị khác vẫn giữ như đã chọn`,
         "score-waits": (names: string) => `Chưa mở được phiên, vì điểm thẩm định đang được sửa: ${names}`,
         "kept-missing": (names: string) => `Cần lý do để lại phiên sau: ${names}`,
-        "no-places-of-kind": (names: string) =>
-          `Cụm không còn Cờ thi đua cho loại đối tượng này trong năm; xin bỏ chọn: ${names}`,
-        "no-places": () => "Cụm đã đề nghị đủ số Cờ thi đua của năm nay; xin bỏ chọn các đề nghị Cờ",
-        "no-places-in-bloc": () =>
-          "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của năm nay. Để kết thúc các hồ sơ còn lại, xin ghi kết quả cuộc họp",
       },
     },
     leftOut: "Không đưa vào danh sách lần này",
@@ -157,8 +150,6 @@ export const openingMessages = defineMessages({
       keptReasonHint:
         "Required if you untick any. It is emailed to the nominating unit, and shown on the session page and in the minutes.",
       empty: "No nominations from this season are waiting for this body.",
-      placesTaken:
-        "A vote or meeting that has no result yet holds the places that it may give. A place that was given is not voted on again: if its winner withdraws after the result, it stays empty.",
       allLeftOut: "None of the waiting nominations can be put to a ballot yet.",
       electorate: "Electorate",
       electorateColumns: { name: "Name", recused: "Does not vote on" },
@@ -189,11 +180,6 @@ export const openingMessages = defineMessages({
           `These cannot be put on the list: ${names}. The reasons are shown below. Your other choices have been kept`,
         "score-waits": (names: string) => `The vote cannot open while a score is being corrected: ${names}`,
         "kept-missing": (names: string) => `Say why these are left for a later session: ${names}`,
-        "no-places-of-kind": (names: string) =>
-          `The cluster has no flags left this year for this kind of nominee. Untick: ${names}`,
-        "no-places": () => "The cluster has used all its flags. Untick the flag nominations",
-        "no-places-in-bloc": () =>
-          "The bloc has used all its flags and certificates this year. To end the remaining nominations, record a meeting’s result",
       },
     },
     leftOut: "Not on the list this time",
