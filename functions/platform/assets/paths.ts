@@ -4,7 +4,7 @@
 export const assetPaths = {
   stylesheet: "/assets/stylesheet.5e9e674cca99.css",
   wordText: "/assets/word-text.220d795e6113.css",
-  upload: "/assets/upload.c7aa5a501434.js",
+  upload: "/assets/upload.51858a166ec8.js",
   compare: "/assets/compare.12c6a392b56b.js",
   back: "/assets/back.7f6a72cc1a66.js",
   draft: "/assets/draft.399d63ab394f.js",

@@ -6,16 +6,6 @@ const jpegQuality = 0.8;
 
 const isJpeg = async (file) => new Uint8Array(await file.slice(0, 3).arrayBuffer()).join() === "255,216,255";
 
-const isReadable = async (file) => {
-  try {
-    await file.slice(0, 1).arrayBuffer();
-    return true;
-  } catch (error) {
-    if (error instanceof DOMException) return false;
-    throw error;
-  }
-};
-
 /** Returns the photo upright, because its copy has no Exif data. */
 const decodePhoto = async (file) => {
   try {
@@ -215,11 +205,6 @@ const isSameFile = (a, b) => a.name === b.name && a.size === b.size;
 /** The key of a gap's form ends with the gap's first page: `/{index}/of/{size}/{batch id}`. */
 const gapEnding = /\/(\d+)\/of\/(\d+)\/([^/]+)$/;
 
-const readGap = (key) => {
-  const [, first, size, id] = gapEnding.exec(key) ?? [];
-  return id && { id, size: Number(size), first: Number(first) };
-};
-
 document.querySelectorAll("form[data-upload]").forEach((form) => {
   const { atOnce, uploading, notShrunk, uploaded, silent, notSent, retry, unreadable } = form.dataset;
   const { largest, tooLarge, empty, maxFiles, tooMany, numbered } = form.dataset;
@@ -242,7 +227,7 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
   const prepared = new WeakMap();
   const unanswered = trackUnanswered(form);
   // Read once, because a renewed form begins after the pages that have arrived.
-  const gap = readGap(form.elements.key.value);
+  const gap = gapEnding.exec(form.elements.key.value);
 
   const showStatus = (text) => {
     form.append(status);
@@ -345,10 +330,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   // S3 would reject an empty or oversized file too, but only after the files before it, and without saying why.
   const findFault = async (file) => {
-    if (!(await isReadable(file))) return unreadable;
+    if (file.size > 0 && file.size <= Number(largest)) return undefined;
+    // A file that the device cannot read also has no size, and a photo may still shrink.
+    const upload = await prepared.get(file);
+    if (!upload) return unreadable;
     if (file.size === 0) return empty;
-    const isOversized = ({ size }) => size > Number(largest);
-    return isOversized(file) && isOversized((await prepared.get(file))?.content ?? file) ? tooLarge : undefined;
+    return upload.content.size > Number(largest) ? tooLarge : undefined;
   };
 
   const showOutcome = () => {
@@ -364,12 +351,12 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   const startBatch = (files) => {
     dropRequests();
-    const { id, size, first } = gap ?? { id: createBatchId(), size: files.length, first: 0 };
+    const [, first = 0, size = files.length, id = createBatchId()] = gap ?? [];
     // A renewed form would count the pages that have arrived as older files.
     batch = {
       id,
-      size,
-      pages: files.map((file, at) => ({ file, index: first + at, isSent: false })),
+      size: Number(size),
+      pages: files.map((file, at) => ({ file, index: Number(first) + at, isSent: false })),
       abandons: unanswered.read(),
       returnTo: form.elements.success_action_redirect.value,
     };
@@ -399,9 +386,9 @@ document.querySelectorAll("form[data-upload]").forEach((form) => {
 
   // Choosing all the files of an interrupted batch again continues it. Any other choice is a new batch.
   const adoptFiles = (files) => {
-    const isRepeat =
-      batch?.pages.length === files.length && files.every((file, at) => isSameFile(batch.pages[at].file, file));
-    if (isRepeat) batch.pages.forEach((page, at) => (page.file = files[at]));
+    const pages = batch?.pages ?? [];
+    const isRepeat = pages.length === files.length && pages.every((page, at) => isSameFile(page.file, files[at]));
+    if (isRepeat) pages.forEach((page, at) => (page.file = files[at]));
     else startBatch(files);
   };
 
