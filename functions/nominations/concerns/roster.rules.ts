@@ -27,8 +27,8 @@ export function splitShared<Item extends Nominee>(all: readonly Item[]): { share
 
 /** Lists the kinds of mark that each of several nominees has, whatever their details. */
 export function listCommonKinds(all: readonly Nominee[]): ConcernKind[] {
-  const kinds = new Set((all[1]?.concerns ?? []).map(({ kind }) => kind));
-  return [...kinds].filter((kind) => all.every(({ concerns }) => concerns.some((one) => one.kind === kind)));
+  const marks = all.map(({ concerns }) => new Set(selectMarked(concerns).map(({ kind }) => kind)));
+  return [...(marks[1] ?? [])].filter((kind) => marks.every((kinds) => kinds.has(kind)));
 }
 
 const complaintKinds: readonly ConcernKind[] = ["hold", "objection", "office", "unchecked"];

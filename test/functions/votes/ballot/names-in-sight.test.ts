@@ -62,3 +62,16 @@ it("states once a remark that holds for every name, and keeps each name's detail
   expect(textContent.match(/đã từng được khen thưởng/giu)).toHaveLength(1);
   expect(textContent).toMatch(/2018.+2019.+2020/su);
 });
+
+it.each([0, 1])("marks only the %i with an award, where the others have only a commendation", (marked) => {
+  const awarded: Concern = { kind: "earlier-awards", awards: [{ award: "FLAG_VCA", year: 2018 }] };
+  const commended = (year: number): Concern => ({
+    kind: "earlier-awards",
+    awards: [{ award: "COMMENDATION", year }],
+    isUnmarked: true,
+  });
+  const card = renderList(listOf(3, (index) => ({ concerns: [index < marked ? awarded : commended(2018 + index)] })));
+
+  expect(card.textContent).not.toContain("Cả 3 hồ sơ");
+  expect(card.textContent.match(/Đã từng được khen thưởng/gu) ?? []).toHaveLength(marked);
+});
