@@ -69,7 +69,7 @@ export async function concernsFixture() {
       return resolveDuplicate(deps, aSignedInRequest(clerk, { params: { id }, method: "POST", form }));
     },
     pages: {
-      dossier: () => showDossier(deps, aSignedInRequest(signedInAs("desk"), { params: { id } })),
+      dossier: (who = "desk") => showDossier(deps, aSignedInRequest(signedInAs(who), { params: { id } })),
       review: async (fields?: Record<string, string>) =>
         reviewDossier(deps, aReviewRequest(`${reviewToken()}/${buildReviewPath(await find())}`, fields)),
       table: (fields?: [string, string][]) =>

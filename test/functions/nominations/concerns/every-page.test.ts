@@ -194,3 +194,12 @@ describe.each(Object.entries(causes))(
     });
   },
 );
+
+it("tells the desk of a nominee's earlier awards on the dossier's page, but not the unit itself", async () => {
+  await record({})();
+  await deps.nominateAt("appraisal");
+  const mark = "Đã từng được khen thưởng";
+
+  expect(textOf(await deps.pages.dossier())).toContain(mark);
+  expect(textOf(await deps.pages.dossier("hoa"))).not.toContain(mark);
+});
