@@ -214,15 +214,16 @@ async function checkVote(deps: WatchDeps, id: Id, before: SilentVote | undefined
   const silence = session && findSilence(session, box, now);
   if (!silence) return [];
 
-  const { title, bodyName, closesAt } = session;
+  const { title, closesAt } = session;
+  const body = session.body === "council" ? {} : { bodyName: session.bodyName };
   const atRiskUntil = silence === "at-risk" ? closesAt : undefined;
   const organisers = await loadOrganisers(deps, session);
   const isWarned = before && countWarnedExtensions(session, before.since) === countWarnedExtensions(session, now);
   if (isWarned && silenceOf(before) === silence)
-    return [{ ...before, ...organisers, bodyName, closesAt, ...(atRiskUntil && { atRiskUntil }) }];
+    return [{ ...before, ...organisers, ...body, closesAt, ...(atRiskUntil && { atRiskUntil }) }];
 
   await warnOfSilence(deps, session, organisers, silence);
-  const vote = { sessionId: id, title, bodyName, since: now, closed: silence === "closed", closesAt, ...organisers };
+  const vote = { sessionId: id, title, ...body, since: now, closed: silence === "closed", closesAt, ...organisers };
   if (atRiskUntil !== undefined) return [{ ...vote, atRiskUntil }];
 
   log("warn", "Almost nobody has voted", { recordId: id, metric: "SilentVotes" });

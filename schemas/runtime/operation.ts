@@ -12,7 +12,7 @@ export const SilentVote = z.object({
   /** Set for a bloc's vote, of which the desk is not warned. */
   allianceId: Slug.optional(),
   title: z.string(),
-  /** Tells apart the votes of one title. Releases before 0.20.0 did not store it. */
+  /** The cluster or bloc, because their votes often share a title. Releases before 0.20.0 did not store it. */
   bodyName: z.string().optional(),
   since: Instant,
   closed: z.boolean(),

@@ -139,6 +139,7 @@ describe("two votes that lack ballots", () => {
     const { html, text } = parsePage(await showDesk(deps, visitNational("admin")));
     expect(listNotices(html)).toEqual(bothVotes);
     expect(text).toContain("(Cụm thi đua Tây Nguyên): hầu như chưa ai bỏ phiếu, đóng 17:00");
+    expect(text).not.toContain("(Hội đồng");
     expect(text).not.toContain("Không có nơi nào quá hạn");
     expect(text).toContain(others === 0 ? "Chưa đủ phiếu 2" : "Chưa đủ phiếu: 2 phiên, 2 hồ sơ");
   });
