@@ -9,8 +9,9 @@ import type { AwardList, AwardListSummary, WrittenAward } from "#schemas/earlier
 import type { Language } from "#schemas/primitives.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { checkRows } from "./check-rows.rules.ts";
+import { checkRows, type LeftOutRow } from "./check-rows.rules.ts";
 import { type Candidate, compareWithRecords } from "./known-rows.ts";
+import { oldRegisterMessages } from "./old-register.messages.ts";
 import { joinRemarks } from "./remarks.rules.ts";
 import { listTicks, shareDoubts, tickField } from "./rows-to-tick.rules.ts";
 
@@ -46,7 +47,7 @@ export async function planList(deps: PlanDeps, upload: Upload) {
   const asked = listUnitQuestions(upload.rows, { units, findUnits, answers, sha256: deps.hasher });
   const unitQuestions = asked.filter(({ choices }) => choices.length > 0);
   const answered = mapAnsweredRows(unitQuestions, findUnits);
-  const rows = markTitles(upload.rows.map((row) => answered.get(row) ?? row));
+  const rows = markTitlesBySheet(upload.rows.map((row) => answered.get(row) ?? row));
   const { questions, valid, leftOut } = checkRows(rows, { findUnits, answers, language, today, sha256: deps.hasher });
 
   // Two uploads that saw the same lists get one id, so the second fails to save and is checked again.
@@ -81,8 +82,20 @@ export async function planList(deps: PlanDeps, upload: Upload) {
     pending,
     version: 0,
   };
-  const inFileOrder = [...leftOut, ...known].toSorted((a, b) => rows.indexOf(a.row) - rows.indexOf(b.row));
-  return { list, previewDigest, units, unitQuestions, questions, ticks, leftOut: inFileOrder };
+  const allLeftOut = sortLeftOut([...leftOut, ...known], rows, language);
+  return { list, previewDigest, units, unitQuestions, questions, ticks, leftOut: allLeftOut };
+}
+
+/** Each sheet may have its own way of writing names, or too few of them to show it. */
+const markTitlesBySheet = (rows: readonly WrittenAward[]): WrittenAward[] =>
+  [...Map.groupBy(markTitles(rows), ({ sheet }) => sheet).values()].flatMap((own) => markTitles(own));
+
+/** Keeps the file's order, but puts the rows that are on record last, because hundreds of them would hide a mended one. */
+function sortLeftOut(leftOut: readonly LeftOutRow[], rows: readonly WrittenAward[], language: Language): LeftOutRow[] {
+  const { recorded } = oldRegisterMessages[language].causes;
+  return leftOut.toSorted(
+    (a, b) => Number(a.cause === recorded) - Number(b.cause === recorded) || rows.indexOf(a.row) - rows.indexOf(b.row),
+  );
 }
 
 /** Identifies a form that saves a list: the preview that it comes from, and the rows that it ticks. */

@@ -26,6 +26,7 @@ import {
   type SubmissionFixture,
   submissionFixture,
 } from "#test/functions/nominations/province-submission/submission-fixture.ts";
+import { aSheet, writeSheets } from "#test/functions/platform/tables/upload-table.ts";
 import { secondReviewer, secondReviewerFile, visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";
@@ -57,7 +58,7 @@ const aRow = (name: string, award = merit, unit = unitName) =>
   `${name};${unit};${award};2020;12/QĐ-UBND ngày 18/01/2021`;
 const aFile = (rows = three.map((name) => aRow(name))) => ["Họ và tên;Đơn vị;Hình thức;Năm;Số QĐ", ...rows].join("\n");
 
-async function upload(file: string, who: Viewer = lan) {
+async function upload(file: Uint8Array | string, who: Viewer = lan) {
   const readUpload = () =>
     Promise.resolve({ outcome: "read", bytes: Buffer.from(file), fields: new URLSearchParams() } as const);
   return parsePage(await uploadRegister(deps, { ...visitProvince(who, { form: {} }), readUpload }));
@@ -146,6 +147,19 @@ describe("the preview", () => {
     expect((await upload(aFile())).text).toMatch(/1 hàng không được ghi.*hai người cùng họ tên/u);
   });
 
+  it("takes “Ông” for a title on a sheet whose other people have one", async () => {
+    const toSheet = (...names: string[]) =>
+      aSheet(
+        aFile(names.map((name) => aRow(name)))
+          .split("\n")
+          .map((line) => line.split(";")),
+      );
+    await save(
+      await upload(writeSheets({ Sheet1: toSheet("Bà Y Lụa", "Ông Trần Chín"), Sheet2: toSheet("Lê Văn An") })),
+    );
+    expect(await listNames()).toEqual(["Lê Văn An", "Trần Chín", "Y Lụa"]);
+  });
+
   it("refuses a file past the limit, and names it", async () => {
     const page = await upload(aFile(Array.from({ length: 401 }, () => aRow("Lê Văn An"))));
     expect([page.status, page.alerts.join("")]).toEqual([422, expect.stringContaining("tối đa 400 hàng")]);
@@ -212,6 +226,12 @@ describe("a mended file", () => {
     expect(preview.text).toMatch(/Khác với hàng đã nạp: Lê Văn Ba, .*\(2020\), 12\/QĐ-UBND, 18\/01\/2021/u);
     expect(preview.text).not.toContain("sẽ được ghi");
     expect(preview.links.map(({ href }) => href)).toContain(`/earlier-awards/${entryIds[1]}`);
+  });
+
+  it("names a mended row before those that are on record", async () => {
+    await load();
+    const { text } = await upload(aFile([aRow("Lê Văn An"), aRow("Lê Văn Ba").replace("2020", "2019")]));
+    expect(text).toMatch(/Khác với hàng đã nạp.*Đã có trong hệ thống/u);
   });
 
   it("adds a colleague with other accents if she is ticked", async () => {
