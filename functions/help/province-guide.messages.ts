@@ -95,7 +95,8 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
     "Tặng giấy khen": lines`
       Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ. Ghi Ông hoặc Bà trước tên người; nếu không, giấy khen đoán theo tên đệm Văn, Thị, hoặc in “Ông (Bà)”.
       Trước khi trình ký, xem ô ${button.issuerCode}: ghi LM thì số in thành 03/QĐ-LM. Tờ trình, thông báo và báo cáo sau đó theo ký hiệu của văn bản ghi nhận gần nhất.
-      Quyết định không có điều về tiền thưởng; nếu cần, tự thêm vào bản Word.
+      Gặp tên đơn vị không có trong danh bạ, hệ thống hỏi lại. Với cán bộ xã hay doanh nghiệp đối tác, chọn “ngoài danh bạ”. Trang ${page.awards} ghi họ dưới tên Liên minh tỉnh; tập thể ngoài danh bạ do người quản trị hoặc Ban Tổ chức cán bộ xác nhận.
+      Nếu có tiền thưởng, ghi mức cho mỗi tập thể và mỗi cá nhân; quyết định in ở Điều 2.
       Để trống số. Trình ký quyết định, xin văn thư cấp số, tải bản đã ký lên, ghi số và ngày, rồi bấm ${button.recordDecision}.
       Sau đó tải các giấy khen đã có số và ngày về in. Có phôi A4 in sẵn viền thì chọn ${button.submission.issue.borderless}.`,
     "Trình khen thưởng": lines`
@@ -193,7 +194,8 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
     "Grant commendations": lines`
       At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed. Put Ông or Bà before a person’s name. Otherwise the certificate guesses from the middle name Văn or Thị, or prints both.
       Before it is signed, check ${button.issuerCode}: LM prints as 03/QĐ-LM. Later submissions, notices and reports follow the last filed paper’s code.
-      The decision has no article on prize money. If you need one, add it in Word.
+      The system asks about a unit that the registry lacks. For a commune’s official or a partner company, answer “outside the registry”. ${page.awards} lists them under the alliance, and the administrator or the desk confirms such a collective.
+      For prize money, enter the amount for each collective and each person. The second article prints them.
       Leave the number empty. Have the decision signed and numbered, upload it, enter its number and date, and press ${button.recordDecision}.
       Then download and print the commendations, which now bear both. For bought A4 paper with a border, choose ${button.submission.issue.borderless}.`,
     "Propose awards": lines`

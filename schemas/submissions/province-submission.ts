@@ -97,6 +97,9 @@ export const ProvinceSubmission = z.object({
   statute: NonEmptyString.optional(),
   /** What a list's decision prints for the lines that have no merit of their own. */
   sharedMerit: NonEmptyString.optional(),
+  /** What a decision pays each collective and each person. A kind without an amount gets no money. */
+  collectivePrizeDong: PositiveInt.optional(),
+  individualPrizeDong: PositiveInt.optional(),
   entries: z.array(SubmissionEntry).min(1),
   /** The ballots in which blocs ranked its entries. Absent before data format 6. */
   ballots: z.array(z.object({ sessionId: Id, bloc: NonEmptyString })).optional(),
@@ -143,6 +146,8 @@ export const ProvinceSubmission = z.object({
   version: NonNegativeInt,
 });
 export type ProvinceSubmission = z.infer<typeof ProvinceSubmission>;
+
+export type PrizeAmounts = Pick<ProvinceSubmission, "collectivePrizeDong" | "individualPrizeDong">;
 
 type NumberFields = Pick<ProvinceSubmission, "date" | "issuerCode" | "number">;
 

@@ -38,7 +38,7 @@ export const commendationMessages = defineMessages({
     linesHint: `Tập thể: Tên đơn vị; Thành tích. Cá nhân: Họ và tên; Đơn vị; Chức vụ; Thành tích. Có thể bỏ trống thành tích. Ví dụ: “${exampleLine}”`,
     orFile: "Hoặc chọn một bảng tính",
     fileReplaces: "Tệp được dùng thay cho các dòng ở trên.",
-    optionalFields: "Thành tích chung và căn cứ (không bắt buộc)",
+    optionalFields: "Thành tích chung, tiền thưởng và căn cứ (không bắt buộc)",
     sharedMerit: "Thành tích chung",
     sharedMeritHint:
       "In ở Điều 1 của quyết định, và trên giấy khen của những tên không ghi thành tích riêng. Ví dụ: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
@@ -90,7 +90,7 @@ export const commendationMessages = defineMessages({
     linesHint: `A collective: Unit; Merit. A person: Full name; Unit; Position; Merit. The merit may be left out. For example: “${exampleLine}”`,
     orFile: "Or choose a spreadsheet",
     fileReplaces: "The file is used instead of the lines above.",
-    optionalFields: "Shared merit and legal basis (optional)",
+    optionalFields: "Shared merit, prize money and legal basis (optional)",
     sharedMerit: "Shared merit",
     sharedMeritHint:
       "Printed in the decision’s first article, and on the certificate of each name without its own. For example: Đã có thành tích xuất sắc tại Hội chợ năm 2022",

@@ -11,6 +11,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { findUnprintableTexts } from "#schemas/values/printable.ts";
 import { issuerCodeMessages } from "./issuer-code.messages.ts";
 import { issuerCodeField, paperNumberField, type TypedNumber } from "./paper-number.rules.ts";
+import { prizeFields } from "./prize-fields.rules.ts";
 import { getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages, type SubmissionMessages } from "./submission.messages.ts";
 
@@ -40,7 +41,7 @@ export const suggestDate = (draft: ProvinceSubmission | undefined, today: LocalD
   draft && !isBlankPaper(draft) ? draft.date : today;
 
 /**
- * The number, code, date and signer, which every paper has, and the rules that a decision cites. An empty number draws a blank
+ * The number, code, date and signer, which every paper has, and a decision's prizes and rules. An empty number draws a blank
  * paper, whose date is today whatever its field holds.
  */
 export function headingFields(language: Language, today: LocalDate, paper: Paper) {
@@ -69,6 +70,7 @@ export function headingFields(language: Language, today: LocalDate, paper: Paper
         label: messages.capacities[value],
       })),
     }),
+    ...prizeFields(language, paper.kind),
     statute: field.when(
       paper.kind === "decision",
       field.ifAbsent(

@@ -208,13 +208,13 @@ describe("a province's proposal, in order", { shuffle: false }, () => {
     });
   });
 
-  it("returns an uploaded list as lines, with the error at its cell or field", async () => {
+  it("returns an uploaded list as lines, with its question, or the error at its field", async () => {
     const form = (await reviewer.open(listPath)).forms.find(hasSigner)!;
     form.fields.set("number", "7");
     const csv = "Họ và tên,Đơn vị,Chức vụ\nHTX Nam Yang,,\nLê Văn An,HTX Nam Yan,Giám đốc\n";
     const file = { fileName: "ds.csv", mediaType: "text/csv", bytes: Buffer.from(csv) };
     const wrong = await reviewer.upload(form, file);
-    expect([wrong.status, wrong.text]).toEqual([422, expect.stringMatching(/B3[^]*HTX Nam Yan\b/u)]);
+    expect([wrong.status, wrong.text]).toEqual([422, expect.stringMatching(/“HTX Nam Yan” là đơn vị nào\?\s*A3/u)]);
     const lines = wrong.forms.find(hasSigner)!.fields.get("lines")!;
     expect(lines).toBe("HTX Nam Yang\nLê Văn An; HTX Nam Yan; Giám đốc");
     const taken = await reviewer.send(wrong, hasSigner, { lines: lines.replace("Yan;", "Yang;") });

@@ -19,6 +19,7 @@ import {
   certificateMessages,
 } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
+import { formatPrizeArticles } from "../../prize/prize-article.rules.ts";
 import { getPrintedNumberAndDate, getSubmissionCode } from "../province-submission.rules.ts";
 import { buildLetterhead, buildRow, formatIssuerName, type SubmissionFacts } from "./submission-document.rules.ts";
 
@@ -74,6 +75,7 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
     : { paragraphs: [`${grant}${rows.length > 1 ? ", gồm:" : ":"}`], awardees: rows };
 
   const kinds = formatAwardeeKinds(nominations);
+  const prizeArticles = buildPrizeArticles(facts);
   const headline = certificateHeadline("COMMENDATION");
   return {
     decision: {
@@ -87,13 +89,14 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
       ],
       articles: [
         firstArticle,
+        ...prizeArticles,
         {
           paragraphs: [
             `Quyết định này có hiệu lực kể từ ngày ký. Văn phòng ${issuer} và ${rows.length > 1 ? "các " : ""}${kinds} có tên tại Điều 1 chịu trách nhiệm thi hành Quyết định này.`,
           ],
         },
       ],
-      recipients: ["Như Điều 2", "Lưu: VT, hồ sơ"],
+      recipients: [`Như Điều ${2 + prizeArticles.length}`, "Lưu: VT, hồ sơ"],
       ...(isAnnexed && {
         appendix: {
           title: `Danh sách ${kinds} được tặng Giấy khen`,
@@ -117,6 +120,15 @@ export function buildCommendationDocuments(facts: SubmissionFacts): {
       })),
     },
   };
+}
+
+function buildPrizeArticles(facts: SubmissionFacts): Article[] {
+  const prizeDong = { collective: facts.collectivePrizeDong, individual: facts.individualPrizeDong };
+  const unpaidKinds = (["collective", "individual"] as const).filter((kind) => prizeDong[kind] === undefined);
+  const fund = `Quỹ Thi đua, khen thưởng của ${formatIssuerName(facts.alliance.name)}`;
+  return formatPrizeArticles(facts.nominations, { prizeDong, unpaidKinds }, fund).map((text) => ({
+    paragraphs: [text],
+  }));
 }
 
 /** Gives certificates their decision's number, code and date. */

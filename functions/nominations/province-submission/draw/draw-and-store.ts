@@ -5,11 +5,12 @@ import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { capitaliseName } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
-import type { ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
+import type { PrizeAmounts, ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { findUnprintableTexts, type UnprintableText } from "#schemas/values/printable.ts";
+import { pickPrizes } from "../prize-fields.rules.ts";
 import { citeSubmission } from "../province-submission.rules.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
@@ -35,17 +36,18 @@ export type DrawDeps = Pick<
 type DrawInput = Pick<
   ProvinceSubmission,
   "addressee" | "date" | "issuerCode" | "kind" | "number" | "sharedMerit" | "signer" | "statute"
-> & {
-  readonly alliance: Organisation;
-  readonly season: Season;
-  readonly listed: readonly (Listed & Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
-  /** The lines of a typed or uploaded list. */
-  readonly listText?: string;
-  /** The paper whose list is being drawn again. */
-  readonly redrawnId?: string | undefined;
-  /** The alliance's submissions, newest first, and those of the alliances that it took over. */
-  readonly existing: readonly ProvinceSubmission[];
-};
+> &
+  PrizeAmounts & {
+    readonly alliance: Organisation;
+    readonly season: Season;
+    readonly listed: readonly (Listed & Partial<Pick<UnsubmittedNomination, "blocResult" | "dossierVersion" | "id">>)[];
+    /** The lines of a typed or uploaded list. */
+    readonly listText?: string;
+    /** The paper whose list is being drawn again. */
+    readonly redrawnId?: string | undefined;
+    /** The alliance's submissions, newest first, and those of the alliances that it took over. */
+    readonly existing: readonly ProvinceSubmission[];
+  };
 
 type DrawResult =
   | { readonly outcome: "drawn"; readonly id: string }
@@ -143,6 +145,7 @@ async function loadDocumentFacts(deps: DrawDeps, input: DrawInput) {
     organisations,
     statute,
     sharedMerit,
+    ...pickPrizes(input),
     nominations: listed.map((one) => ({ ...one, ranking: rankings.get(one.id ?? "") })),
     earlier: sentEarlier.toReversed().map(citeSubmission),
     register: buildLegalRegister(legalChanges),
@@ -198,6 +201,7 @@ function buildHeading(input: DrawInput) {
     signer,
     ...(statute !== undefined && { statute }),
     ...(sharedMerit !== undefined && { sharedMerit }),
+    ...pickPrizes(input),
   };
 }
 

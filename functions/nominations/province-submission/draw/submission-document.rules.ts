@@ -11,7 +11,7 @@ import { formatDocumentDate } from "#schemas/rules/paper-wording.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import type { WordedUnit } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { wordOutsiderLine, wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules.ts";
-import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { PrizeAmounts, ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
@@ -46,17 +46,18 @@ type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string
 export type SubmissionFacts = Pick<
   ProvinceSubmission,
   "addressee" | "date" | "issuerCode" | "number" | "sharedMerit" | "signer" | "statute"
-> & {
-  readonly alliance: Alliance;
-  readonly season: Pick<Season, "kind" | "year">;
-  readonly nominations: readonly Listed[];
-  /** The nominees' units. */
-  readonly organisations: readonly (Pick<Organisation, "id"> & WordedUnit)[];
-  /** The alliance's earlier submissions of the season, which this one supplements. */
-  readonly earlier: readonly SubmissionCitation[];
-  /** Defaults to the catalogue. */
-  readonly register?: LegalRegister;
-};
+> &
+  PrizeAmounts & {
+    readonly alliance: Alliance;
+    readonly season: Pick<Season, "kind" | "year">;
+    readonly nominations: readonly Listed[];
+    /** The nominees' units. */
+    readonly organisations: readonly (Pick<Organisation, "id"> & WordedUnit)[];
+    /** The alliance's earlier submissions of the season, which this one supplements. */
+    readonly earlier: readonly SubmissionCitation[];
+    /** Defaults to the catalogue. */
+    readonly register?: LegalRegister;
+  };
 
 /** Spells out `HTX`, because an official document names its issuer in full. */
 export const formatIssuerName = (name: string): string => name.replace(/\bHTX\b/u, "Hợp tác xã");
