@@ -1,3 +1,4 @@
+import { isDitto } from "#functions/nominations/awardee-rows/ditto.rules.ts";
 import type { UnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
 import { type Awardee, readAwardee } from "#functions/nominations/awardee-rows/read-awardee.rules.ts";
 import { getAward, grantedAwardCodes, isAwardCode } from "#schemas/catalogue/awards.ts";
@@ -8,7 +9,6 @@ import { formatShortDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch, normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { resolveAwardName } from "../earlier-award.rules.ts";
 import { entryForm, toEnteredAward } from "../entry-form.rules.ts";
-import { isDitto } from "./ditto.rules.ts";
 import { oldRegisterMessages } from "./old-register.messages.ts";
 import { type DateOrder, readDateOrder, readDecision, type WrittenDecision } from "./read-decision.rules.ts";
 

@@ -1,3 +1,4 @@
+import { resolveDittos } from "#functions/nominations/awardee-rows/ditto.rules.ts";
 import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
 import {
   readRowsByHeader,
@@ -12,7 +13,6 @@ import type { NamedTable, Table, TableNote } from "#schemas/documents/table.ts";
 import { maxListedAwards, maxRemarks, maxWrittenChars, type WrittenAward } from "#schemas/earlier-awards/award-list.ts";
 import { Line } from "#schemas/primitives.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
-import { resolveDittos } from "./ditto.rules.ts";
 import { collectivesTable, type RegisterColumn, registerTable } from "./register-table.rules.ts";
 import { meritHeading } from "./remarks.rules.ts";
 import { createRemarkLister } from "./row-remarks.rules.ts";

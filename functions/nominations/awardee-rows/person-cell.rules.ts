@@ -5,7 +5,7 @@ import { isAddress } from "./unit-spelling.rules.ts";
 import { beginsLikeBody, beginsLikeUnit, beginsWithPost } from "./workplaces.rules.ts";
 
 /** Phòng and Ban are also family names, but a person's last word has a capital. */
-const department = /^(?:Phòng|Ban) (?!Văn |Thị )\p{Lu}\S* \p{Ll}/u;
+const department = /^(?:Phòng|Ban) (?:Văn (?:hóa|hoá)|(?![Vv]ăn |[Tt]hị )\S+ \p{Ll})/u;
 
 /** Whether a name's cell plainly holds no person. */
 export function namesCollective(cell: string): boolean {
@@ -32,7 +32,8 @@ export function joinNameLines(cell: string): string {
 
 const separator = /\s*[,;(]\s*|\s[-–]\s?|[-–]\s/u;
 
-const describesPerson = (part: string): boolean =>
+/** Whether a text is a post, an employer or an address. */
+export const describesPerson = (part: string): boolean =>
   beginsWithPost(part) || beginsLikeUnit(part) || beginsLikeBody(part) || namesTeam(part) || isAddress(part);
 
 /** Splits `Lê Văn An - Giám đốc HTX Ao Sen` after the name, if a post or the unit follows it, and no second person. */

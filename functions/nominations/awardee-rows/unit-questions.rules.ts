@@ -70,9 +70,15 @@ function findUnclearName<Row extends AwardeeCells>(row: Row, findUnits: UnitFind
   const columns = (["unit", "position", "name"] as const).filter((column) => cells[column] !== "");
   if (columns.every((column) => isAddress(cells[column]))) return { row, column: "name", name };
 
-  const readName = (cell: string) => (isAddress(cell) ? cell : (closingName.exec(cell)?.[0] ?? ""));
-  const closing = columns.map((column) => ({ row, column, name: readName(cells[column]) }));
+  const closing = columns.map((column) => ({ row, column, name: readClosingName(cells[column]) }));
   return closing.find((one) => one.name !== "");
+}
+
+/** "Công chức xã Tân Phú" ends with a place, and must not be offered the cooperative of that name. */
+function readClosingName(cell: string): string {
+  const name = closingName.exec(cell)?.[0] ?? "";
+  const rank = cell.slice(0, -name.length).trim().split(" ").at(-1);
+  return isAddress(cell) || isAddress(`${rank} ${name}`) ? cell : name;
 }
 
 /** A unit in its place would take the award of a team or an outside body, or of a second unit. */

@@ -38,7 +38,7 @@ export function readWorkplaces(text: string, findUnits: UnitFinder): Workplace[]
 }
 
 const wordStart = /(?<=^|[\s,;:/(–-])[\p{L}\d]/gu;
-const linkToUnit = /(?:(?:^| )(?:của|tại|(?:trực )?thuộc))?[\s,;:/(–-]*$/u;
+const linkToUnit = /(?:(?:^| )(?:của|tại|(?:trực )?thuộc))?[\s,;:/(–-]*$/iu;
 
 /** The unit is the longest ending that the registry has, or else the first that begins like a unit's name. */
 export function readWorkplace(written: string, findUnits: UnitFinder): Workplace {

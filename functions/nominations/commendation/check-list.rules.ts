@@ -5,6 +5,7 @@ import { normalisePersonName } from "#schemas/values/normalise-text.ts";
 import { holdsOnlyName } from "#schemas/values/person-name.ts";
 import { isPrintable } from "#schemas/values/printable.ts";
 import { isMeritTooLong, normaliseMerit } from "../achievement-report/merit.rules.ts";
+import { isDitto } from "../awardee-rows/ditto.rules.ts";
 import { markTitles } from "../awardee-rows/person-cell.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import type { Listed } from "../province-submission/draw/submission-document.rules.ts";
@@ -85,8 +86,19 @@ function findTextProblems(row: ListRow, merit: string): ColumnProblem[] {
   const unprintable = (["name", "position", "merit"] as const)
     .filter((column) => !isPrintable(row[column]))
     .map((column): ColumnProblem => [column, "unprintable"]);
-  if (isAddress(merit)) return [["merit", "address-as-merit"], ...unprintable];
+  if (isDitto(row.merit)) return [["merit", "ditto"], ...unprintable];
+  if (isOtherColumn(merit)) return [["merit", "not-a-merit"], ...unprintable];
   return isMeritTooLong(merit) ? [["merit", "long-merit"], ...unprintable] : unprintable;
+}
+
+const properName = /^\p{Lu}[\p{Ll}'’]+(?: \p{Lu}[\p{Ll}'’]*){1,3}$/u;
+const amount = /^(?:\d{1,3}(?:[., ]\d{3})+|\d{5,}) ?(?:đ|đồng|vnđ)?$/iu;
+
+/** Pasted rows have no headings, so an address, a director's name or a prize may stand where the merit is expected. */
+function isOtherColumn(merit: string): boolean {
+  const parts = merit.split("; ");
+  const isOnlyNames = (part: string) => part.split(/, | [-–] /u).every((name) => properName.test(name));
+  return isAddress(merit) || isOnlyNames(parts[0] ?? "") || parts.some((part) => amount.test(part));
 }
 
 /** A unit whose name the file has damaged is not missing from the registry. */

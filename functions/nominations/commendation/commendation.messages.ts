@@ -58,7 +58,7 @@ export const commendationMessages = defineMessages({
     },
     problems: {
       "unknown-unit": "Danh bạ của tỉnh không có đơn vị này. Ghi đúng tên hoặc mã số của đơn vị",
-      "no-unit": "Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm đơn vị và chức vụ",
+      "no-unit": `Danh bạ của tỉnh không có đơn vị này. Nếu đây là cá nhân, ghi thêm chức vụ, và đơn vị hoặc chữ “${outsiderMarks.individual}”`,
       "no-name": "Ghi tên tập thể hoặc họ và tên cá nhân",
       "two-units": "Dòng này ghi hai đơn vị khác nhau. Chỉ giữ một đơn vị",
       "own-alliance": "Liên minh không tự tặng giấy khen cho mình. Nếu khen một phòng, ban, ghi tên phòng, ban đó",
@@ -66,7 +66,8 @@ export const commendationMessages = defineMessages({
       "collective-post":
         "Tập thể không có chức vụ. Xóa chữ này, hoặc chuyển sang phần thành tích: Tên; Đơn vị; ; Thành tích",
       "two-posts": "Dòng này ghi chức vụ ở hai chỗ. Ghi theo thứ tự: Họ và tên; Đơn vị; Chức vụ; Thành tích",
-      "address-as-merit": "Đây là địa chỉ, không phải thành tích. Xin xóa",
+      "not-a-merit": "Đây là địa chỉ, tên riêng hoặc số tiền, không phải thành tích. Xin xóa, hoặc viết thành một câu",
+      ditto: spreadsheetMessages.vi.problems.ditto,
       "ambiguous-unit":
         "Có nhiều đơn vị trùng tên này. Thay tên bằng mã số đăng ký, hoặc bằng ô “Mã” của đơn vị trong bảng tính danh bạ",
       "name-length": `Ghi họ và tên, tối đa ${maxNameChars} ký tự`,
@@ -114,14 +115,15 @@ export const commendationMessages = defineMessages({
     },
     problems: {
       "unknown-unit": "The province’s registry has no such unit. Enter its name or number",
-      "no-unit": "The province’s registry has no such unit. For a person, add the unit and position",
+      "no-unit": `The province’s registry has no such unit. For a person, add the position, and the unit or “${outsiderMarks.individual}”`,
       "no-name": "Enter the collective’s or the person’s name",
       "two-units": "The line names two units. Keep one",
       "own-alliance": "The alliance does not commend itself. For one of its departments, enter that name",
       "not-an-outsider": "The province’s registry has this unit. Remove “Tập thể ngoài danh bạ”",
       "collective-post": "A collective has no position. Remove this, or make it the merit: Name; Unit; ; Merit",
       "two-posts": "The line has a position in two places. Use this order: Full name; Unit; Position; Merit",
-      "address-as-merit": "This is an address, not a merit. Remove it",
+      "not-a-merit": "This is an address, a name or an amount, not a merit. Remove it, or write a sentence",
+      ditto: spreadsheetMessages.en.problems.ditto,
       "ambiguous-unit":
         "Several units have this name. Enter the registration number instead, or the unit’s “Mã” from the registry’s spreadsheet",
       "name-length": `Enter the full name, in at most ${maxNameChars} characters`,

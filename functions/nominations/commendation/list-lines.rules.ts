@@ -4,7 +4,7 @@ import type { UnitFinder } from "../awardee-rows/find-units.rules.ts";
 import { readAwardee } from "../awardee-rows/read-awardee.rules.ts";
 import { beginsLikeBody, beginsLikeUnit, beginsWithPost } from "../awardee-rows/workplaces.rules.ts";
 import { readOutsiderKind } from "./list-outsiders.rules.ts";
-import { type ListColumn, type ListRow, nameByUnit } from "./list-sheet.rules.ts";
+import { type ListColumn, type ListRow, nameByUnit, withoutEndMark } from "./list-sheet.rules.ts";
 
 type Cells = Readonly<Record<ListColumn, string>>;
 
@@ -32,7 +32,7 @@ export function parseListLines(
 function parseLine(line: string, findUnits: UnitFinder): Cells {
   const isPasted = line.includes("\t");
   const parts = line.replace(listMarker, "").split(isPasted ? "\t" : ";");
-  const opening = parts.slice(0, 3).map((part) => Line.parse(part));
+  const opening = parts.slice(0, 3).map((part) => withoutEndMark(Line.parse(part)));
   const hasAllColumns = parts.length > 3 && (isPasted || opening.includes(""));
   const count = hasAllColumns ? opening.length : countCellsBeforeMerit(opening, findUnits);
 

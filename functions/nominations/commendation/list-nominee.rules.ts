@@ -3,7 +3,8 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
 import { namesTeam } from "#schemas/values/person-name.ts";
 import type { UnitFinder } from "../awardee-rows/find-units.rules.ts";
-import { namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
+import { isDitto } from "../awardee-rows/ditto.rules.ts";
+import { describesPerson, namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
 import { type Awardee, type AwardeeProblem, readAwardee } from "../awardee-rows/read-awardee.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import { beginsWithPost } from "../awardee-rows/workplaces.rules.ts";
@@ -18,6 +19,9 @@ export type ListUnits = { readonly alliance: Pick<Organisation, "id">; readonly 
 
 /** Reads a row's nominee. A person's name is judged later, because a stored one passes whatever its shape. */
 export function readNominee(row: ListRow, units: ListUnits): Nominee | ColumnProblem {
+  const dittoColumn = findDittoColumn(row);
+  if (dittoColumn) return [dittoColumn, "ditto"];
+
   const outsiderKind = readOutsiderKind(row.unit);
   if (outsiderKind === "individual") return readOutsidePerson(row, units);
   if (outsiderKind === "collective") return readOutsideCollective(row, units);
@@ -26,6 +30,10 @@ export function readNominee(row: ListRow, units: ListUnits): Nominee | ColumnPro
   if ("problem" in awardee) return [awardee.column, awardee.problem];
   return awardee.who === "individual" ? toPerson(awardee) : toCollective(row, awardee);
 }
+
+/** A ditto mark stays in a typed line, and in a sheet that has nothing directly above it. */
+export const findDittoColumn = (row: ListRow): ListColumn | undefined =>
+  (["name", "unit", "position"] as const).find((column) => isDitto(row[column]));
 
 /** Beside a post, the brackets in "Hồ Tư (Thủ kho)" say which of two namesakes is meant. */
 function readKeepingBrackets(row: ListRow, findUnits: UnitFinder): Awardee | AwardeeProblem {
@@ -69,6 +77,8 @@ function readOutsidePerson(row: ListRow, { alliance }: ListUnits): Nominee | Col
   const { name, rest } = splitPersonCell(row.name);
   if (name === "" || name.length > maxNameChars) return ["name", "name-length"];
   if (namesCollective(name)) return ["name", "not-a-name"];
+  // After a whole post, any other text may be meant as the merit.
+  if (beginsWithPost(rest) && row.position !== "" && !describesPerson(row.position)) return ["position", "two-posts"];
 
   const position = [rest, row.position].filter((text) => text !== "").join(", ");
   if (position === "" || position.length > maxLongNameChars) return ["position", "no-position"];
@@ -79,8 +89,12 @@ function readOutsideCollective(
   { name, position }: ListRow,
   { alliance, findUnits }: ListUnits,
 ): Nominee | ColumnProblem {
-  if (name === "" || name.length > maxLongNameChars) return ["name", name === "" ? "no-name" : "name-length"];
+  if (name === "") return ["name", "no-name"];
   if (findUnits(name).length > 0) return ["name", "not-an-outsider"];
   if (position !== "" && !isAddress(position)) return ["position", "collective-post"];
-  return { kind: "collective", name, organisationId: alliance.id };
+
+  // Its place may be all that says which "Hội Nông dân" is meant.
+  const fullName = name.includes(position) ? name : `${name}, ${position}`;
+  if (fullName.length > maxLongNameChars) return ["name", "name-length"];
+  return { kind: "collective", name: fullName, organisationId: alliance.id };
 }

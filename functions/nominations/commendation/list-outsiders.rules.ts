@@ -2,7 +2,6 @@ import type { NomineeKind } from "#schemas/catalogue/awards.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
 import type { AskedRow } from "../awardee-rows/unit-questions.rules.ts";
-import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import { beginsWithPost } from "../awardee-rows/workplaces.rules.ts";
 import { outsiderMarks } from "./commendation.messages.ts";
 import type { ListRow } from "./list-sheet.rules.ts";
@@ -23,14 +22,23 @@ export function findPlainKind({ name, unit, position }: ListRow): NomineeKind | 
   return hasPost || readTitledName(person.name).salutation ? "individual" : undefined;
 }
 
-/** Frees the unit's cell for the mark. A person's employer joins her post, and a team's its name. */
-export function markOutsider({ row, column }: AskedRow<ListRow>, kind: NomineeKind): ListRow {
-  const { name, unit, position } = row;
-  const workplace = [position, position.includes(unit) ? "" : unit].filter((text) => text !== "");
-  if (kind === "individual") return { ...row, unit: outsiderMarks[kind], position: workplace.join(", ") };
+/** Frees the unit's cell for the mark, and loses none of the row's text. */
+export function markOutsider(asked: AskedRow<ListRow>, kind: NomineeKind): ListRow {
+  const cells = kind === "individual" ? movePersonsUnit(asked.row) : moveCollectivesUnit(asked);
+  return { ...asked.row, ...cells, unit: outsiderMarks[kind] };
+}
 
-  const employer = column === "name" || isAddress(row[column]) ? [] : [row[column]];
-  // Any other text stays where it is, so that the row is refused if that may be its merit.
-  const rest = column === "position" || isAddress(position) ? "" : position;
-  return { ...row, name: [name, ...employer].join(", "), unit: outsiderMarks[kind], position: rest };
+type MovedCells = Pick<ListRow, "name" | "position">;
+
+/** An employer follows the post. A post follows the name, so that the row is refused if its next cell may be a merit. */
+function movePersonsUnit({ name, unit, position }: ListRow): MovedCells {
+  if (position.includes(unit)) return { name, position };
+  if (unit.includes(position)) return { name, position: unit };
+  return beginsWithPost(unit) ? { name: `${name}, ${unit}`, position } : { name, position: `${position}, ${unit}` };
+}
+
+/** Its employer joins its name. Any other text in the post's cell stays, so that it is refused if it may be a merit. */
+function moveCollectivesUnit({ row: { name, unit, position }, column }: AskedRow<ListRow>): MovedCells {
+  const join = (...cells: string[]) => [name, ...cells.filter((cell) => !name.includes(cell))].join(", ");
+  return column === "position" ? { name: join(position, unit), position: "" } : { name: join(unit), position };
 }

@@ -6,6 +6,7 @@ import {
   type UnitQuestion,
 } from "../awardee-rows/unit-questions.rules.ts";
 import type { ListProblem } from "./check-list.rules.ts";
+import { findDittoColumn } from "./list-nominee.rules.ts";
 import { findPlainKind, markOutsider, readOutsiderKind } from "./list-outsiders.rules.ts";
 import type { ListRow } from "./list-sheet.rules.ts";
 
@@ -15,7 +16,7 @@ type OutsiderAnswer = { readonly value: NomineeKind; readonly label: NomineeKind
 export type ListQuestion = UnitQuestion<ListRow> & { readonly outsiders: readonly OutsiderAnswer[] };
 
 export function askAboutUnits(rows: readonly ListRow[], context: QuestionContext): ListQuestion[] {
-  const insiders = rows.filter(({ unit }) => readOutsiderKind(unit) === undefined);
+  const insiders = rows.filter((row) => readOutsiderKind(row.unit) === undefined && !findDittoColumn(row));
   return listUnitQuestions(insiders, context).map((question) => ({
     ...question,
     outsiders: listOutsiderAnswers(question.asked.map(({ row }) => findPlainKind(row))),

@@ -11,6 +11,7 @@ import type { Workbook } from "#schemas/documents/workbook.ts";
 import { Line } from "#schemas/primitives.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
 import type { PersonName } from "#schemas/values/person-name.ts";
+import { resolveDittos } from "../awardee-rows/ditto.rules.ts";
 import { joinNameLines, namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
 import { peopleTable } from "../people-list/people-sheet.rules.ts";
 import { noteUnusedSalutations, readSalutation, salutationHeadings } from "../people-list/salutation-column.rules.ts";
@@ -38,6 +39,7 @@ export const mixedTable: TableSpec<SheetColumn> = {
   storedNameColumns: ["name", "unit", "position"],
   details: ["unit", "position"],
   maxRows: maxSubmissionEntries,
+  allowsDitto: true,
   helpSheets: [listSheetText.guide],
   headings: {
     name: { ...awardeeHeadings, title: heads.name, fallbacks: [...awardeeHeadings.fallbacks, "Cán bộ"] },
@@ -63,23 +65,27 @@ export function parseListSheet(sheetRows: readonly SheetDataRow<SheetColumn>[]):
   readonly rows: ListRow[];
   readonly notes: TableNote[];
 } {
-  const rows = sheetRows.map(fromSheetRow);
+  const resolved = resolveDittos(sheetRows);
+  const rows = resolved.map(fromSheetRow);
   const salutations = rows.map(({ name }) => readTitledName(splitPersonCell(name).name).salutation);
-  return { rows, notes: noteUnusedSalutations(sheetRows, salutations) };
+  return { rows, notes: noteUnusedSalutations(resolved, salutations) };
 }
 
 function fromSheetRow(row: SheetDataRow<SheetColumn>): ListRow {
   const { text, at, isUnnumbered } = row;
-  const name = joinNameLines(text("name"));
+  const name = withoutEndMark(joinNameLines(text("name")));
   return nameByUnit({
     name: addTitle(name, readSalutation(row, splitPersonCell(name).name)),
-    unit: Line.parse(text("unit")),
-    position: Line.parse(text("position")),
+    unit: withoutEndMark(Line.parse(text("unit"))),
+    position: withoutEndMark(Line.parse(text("position"))),
     merit: Line.parse(text("merit")),
     at,
     isUnnumbered,
   });
 }
+
+/** A list that was copied from a letter ends each item with a semicolon or a full stop. An initial keeps its own. */
+export const withoutEndMark = (cell: string): string => cell.replace(/ ?[;,]$|(?<=[\p{L}\d)]{2})\.$/u, "");
 
 /** The title must survive when rows come back as lines. Its colon keeps "Ông" from being read as a family name. */
 function addTitle(cell: string, salutation: PersonName["salutation"]): string {

@@ -151,7 +151,7 @@ const submissionMessages = defineMessages({
       "other-document":
         "Tệp có chữ ký số nhưng không phải tệp PDF ở mục 1. Xin xem có tải nhầm tệp không; nếu đây là tệp chuyển từ Word hoặc bản quét, xin chọn “Cách khác”",
       "other-list":
-        "Tệp này là một văn bản khác do hệ thống soạn, chẳng hạn bản soạn trước khi sửa danh sách hay ký hiệu, hoặc tệp giấy khen. Xin tải tệp PDF ở mục 1, trình ký rồi tải lên bản đã ký",
+        "Tệp này là một văn bản khác do hệ thống soạn, chẳng hạn bản soạn trước khi sửa danh sách, tiền thưởng hay ký hiệu, hoặc tệp giấy khen. Xin tải tệp PDF ở mục 1, trình ký rồi tải lên bản đã ký",
       "number-taken": "Số này đã được dùng cho một văn bản khác. Xin sửa số ở mục 1",
       outdated:
         "Có hồ sơ trong danh sách đã có trong văn bản khác, đã thay đổi, đang tạm dừng hoặc không còn được xét. Xin sửa danh sách ở mục 1",
@@ -302,7 +302,7 @@ const submissionMessages = defineMessages({
       "other-document":
         "The file is signed, but is not the PDF from step 1. Check that it is the right file; if it was made from Word or is a scan, choose “Another way”",
       "other-list":
-        "This is another paper that the system drew, such as a draft with an earlier list or code, or the certificates. Download the PDF in step 1, have it signed, and upload that",
+        "This is another paper that the system drew, such as a draft with an earlier list, prize or code, or the certificates. Download the PDF in step 1, have it signed, and upload that",
       "number-taken": "Another paper has this number. Change it in step 1",
       outdated: "A listed dossier is in another paper, has changed, is on hold or has ended. Change the list in step 1",
     },

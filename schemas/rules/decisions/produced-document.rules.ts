@@ -47,10 +47,10 @@ const ListData = z.object({
 });
 
 /**
- * Extracts whom a decision or a submission names, for what, and under which code. That is the same in a blank paper and in its numbered
- * redrawing. Returns undefined for any other document.
+ * Extracts whom a decision or a submission names, for what, with which prize, and under which code. That is the same in
+ * a blank paper and in its numbered redrawing. Returns undefined for any other document.
  */
 export function extractList(content: unknown): object | undefined {
   const { code, articles, appendix } = ListData.safeParse(content).data ?? {};
-  return articles || appendix ? { code, grant: articles?.[0], ...appendix } : undefined;
+  return articles || appendix ? { code, articles, ...appendix } : undefined;
 }

@@ -80,10 +80,10 @@ it("draws an uploaded sheet after its questions, and asks none when it is drawn 
   expect(holders.map(({ name, about }) => [name, about])).toEqual([
     ["HTX Pô Kô", expect.stringContaining("Kon Tum")],
     ["Tổ sản xuất số 1", expect.stringMatching(/^HTX Pô Kô, /u)],
-    ["Công ty An Phát", undefined],
+    ["Công ty An Phát, xã Ia Ka", undefined],
     ["Bà Trần Thị Hoa", "Chủ tịch UBND xã An Lạc"],
   ]);
-  expect(JSON.stringify(holders)).not.toContain("Ia Ka");
+  expect(holders.map(({ merit }) => merit).join()).not.toContain("Ia Ka");
 
   const query = `${listQuery}&draft=${id}`;
   const lines = parsePage(await deps.request("lan", query)).labelled("Danh sách, mỗi dòng")!.textContent;

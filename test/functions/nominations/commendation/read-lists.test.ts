@@ -99,7 +99,10 @@ describe("a sheet's row", () => {
     ["Ông Rơ Mah Cường, Giám đốc|HTX Sen Vàng||", "sen|Ông@Rơ Mah Cường|Giám đốc"],
     ["Ông Thị Kim Lan|HTX Sen Vàng|Kế toán|", "sen|@Ông Thị Kim Lan|Kế toán"],
     ["Lê An|ca nhan ngoai danh ba|Chủ tịch UBND xã An Lạc|Tốt", "*|@Lê An|Chủ tịch UBND xã An Lạc|Tốt"],
-    ["Báo Kon Tum|Tập thể ngoài danh bạ|phường Kon Tum|", "*|Báo Kon Tum"],
+    ["Hội Nông dân|Tập thể ngoài danh bạ|xã An Lạc|", "*|Hội Nông dân, xã An Lạc"],
+    ["Đội xe số 2||Thuộc HTX Sen Vàng|", "sen|Đội xe số 2"],
+    ["Phòng giao dịch Chư Á|Quỹ TDND Trà Bá||", "quy|Phòng giao dịch Chư Á"],
+    ["Ông Lê Văn An.||Kế toán HTX Sen Vàng;|", "sen|Ông@Lê Văn An|Kế toán"],
   ])("%j is read, also as a line", async (row, expected) => {
     expect(read(await readRow(row))).toEqual([expected]);
   });
@@ -108,7 +111,9 @@ describe("a sheet's row", () => {
     ["Liên minh HTX tỉnh|||", "own-alliance"],
     ["Tổ 1|HTX Sen Vàng|Dẫn đầu|", "collective-post"],
     ["HTX Sen Vàng|Lê Văn An|Giám đốc|", "collective-post"],
-    ["HTX Sen Vàng|||thôn 3, xã An Lạc", "address-as-merit"],
+    ["HTX Sen Vàng|||thôn 3, xã An Lạc", "not-a-merit"],
+    ["Lê An|nt|Kế toán|", "ditto"],
+    ["HTX Sen Vàng|||Như trên", "ditto"],
     ["HTX Sen Vàng|Tập thể ngoài danh bạ||", "not-an-outsider"],
     ["Lê An|Giám đốc HTX Sen Vàng|Dẫn đầu|", "two-posts"],
     ["Lê An|HTX Sen Vàng|xã An Lạc|", "no-position"],
@@ -127,8 +132,13 @@ it.each([
   ["HTX Sen Vàng; HTX dẫn đầu", `${sen}|HTX dẫn đầu`],
   ["HTX Sen Vàng; Quy mô lớn; tăng lãi", `${sen}|Quy mô lớn; tăng lãi`],
   ["HTX Sen Vàng; Xã viên tăng gấp đôi", `${sen}|Xã viên tăng gấp đôi`],
-  ["HTX Sen Vàng\tXã An Lạc", "address-as-merit"],
-  ["HTX Sen Vàng; P. Hội Thương; Tăng lãi", "address-as-merit"],
+  ["HTX Sen Vàng\tXã An Lạc", "not-a-merit"],
+  ["HTX Sen Vàng; P. Hội Thương; Tăng lãi", "not-a-merit"],
+  ["HTX Sen Vàng\tAn Lạc\tTăng lãi", "not-a-merit"],
+  ["HTX Sen Vàng; An Lạc, Chư Sê", "not-a-merit"],
+  ["Lê An\tHTX Sen Vàng\tKế toán\tTốt\t500.000", "not-a-merit"],
+  ["HTX Sen Vàng; HOÀN THÀNH TỐT", `${sen}|HOÀN THÀNH TỐT`],
+  ["Lê An; HTX Sen Vàng; Kế toán.", "sen|@Lê An|Kế toán"],
   ["Tổ 1; HTX Sen Vàng", "sen|Tổ 1"],
   ["Lê An; Giám đốc HTX Sen Vàng", "sen|@Lê An|Giám đốc"],
   ["Lê An; Giám đốc; HTX Sen Vàng; Tốt", "sen|@Lê An|Giám đốc|Tốt"],
@@ -144,6 +154,11 @@ it.each([
 ])("beside %j, Ông Ksor Nham is %s", (others, expected) => {
   const lines = ["Ông Ksor Nham", ...others].map((name) => `${name}; sen; Thành viên`);
   expect(read(parse(lines.join("\n")))[0]).toBe(`sen|${expected}|Thành viên`);
+});
+
+it("reads a sheet's ditto mark as the cell above it", async () => {
+  const rows = await readSheet("Họ và tên|Đơn vị|Chức vụ|Thành tích", "Lê An|HTX Sen Vàng|Kế toán|Tốt", "Lê Ba|nt|Thủ kho|-nt-");
+  expect(read(rows)).toEqual(["sen|@Lê An|Kế toán|Tốt", "sen|@Lê Ba|Thủ kho|Tốt"]);
 });
 
 describe("an unknown unit", () => {
@@ -181,7 +196,12 @@ describe("an unknown unit", () => {
     ["Lê An; Công ty An Phát; Giám đốc; Tốt", "individual", "*|@Lê An|Giám đốc, Công ty An Phát|Tốt"],
     ["Lê An; ; Phóng viên Báo Kon Tum", "individual", "*|@Lê An|Phóng viên Báo Kon Tum"],
     ["Lê An - Chủ tịch UBND xã An Lạc; Tốt", "individual", "*|@Lê An|Chủ tịch UBND xã An Lạc|Tốt"],
-    ["Công ty An Phát; xã An Lạc; ; Tốt", "collective", "*|Công ty An Phát|Tốt"],
+    ["Công ty An Phát; xã An Lạc; ; Tốt", "collective", "*|Công ty An Phát, xã An Lạc|Tốt"],
+    ["Phòng Văn hóa - Xã hội; ; xã An Lạc;", "collective", "*|Phòng Văn hóa - Xã hội, xã An Lạc"],
+    ["Lê An; Chủ tịch UBND xã An Lạc; Có nhiều đóng góp", "individual", "two-posts"],
+    ["Lê An; Chủ tịch; UBND xã An Lạc", "individual", "*|@Lê An|Chủ tịch, UBND xã An Lạc"],
+    ["Lê An; ; Công chức xã Suối Mơ", "unit:mo", "no-unit"],
+    ["Lê An; ; Công chức xã Suối Mơ", "individual", "*|@Lê An|Công chức xã Suối Mơ"],
     ["Báo Kon Tum; Đã hỗ trợ HTX Sen Vàng", "collective", "*|Báo Kon Tum|Đã hỗ trợ HTX Sen Vàng"],
     ["Phòng Kinh tế; UBND xã An Lạc", "collective", "*|Phòng Kinh tế, UBND xã An Lạc"],
     ["Liên minh HTX tỉnh Gia Lai", "collective", "*|Liên minh HTX tỉnh Gia Lai"],
