@@ -64,7 +64,7 @@ export function CommendByListPage(props: CommendByListProps) {
   return (
     <Layout title={messages.title}>
       <ErrorSummary errors={errors} />
-      <CellErrorTable invalidCells={invalidCells} />
+      <CellErrorTable invalidCells={invalidCells} advice={problems.length > 0 ? messages.correctLines : undefined} />
       <TableNotes notes={notes} />
       {notes.length > 0 && errors.length === 0 && invalidCells.length === 0 && (
         <Notice kind="info" title={messages.checkNotes} />

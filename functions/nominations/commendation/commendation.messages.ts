@@ -45,6 +45,7 @@ export const commendationMessages = defineMessages({
     template: "Tải bảng tính mẫu",
     noList: "Xin gõ danh sách hoặc chọn một bảng tính",
     wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
+    correctLines: "Sửa ngay trong danh sách ở dưới, rồi bấm soạn lần nữa.",
     outsiders: { ...outsiderMarks, both: "Tập thể và cá nhân ngoài danh bạ" },
     outsiderHint: "Giấy khen in đúng tên, chức vụ và nơi công tác như đã ghi",
     replaces: "Bản này thay cho bản đã soạn. Bản ký nào đã tải lên thì phải tải lên lại.",
@@ -98,6 +99,7 @@ export const commendationMessages = defineMessages({
     template: "Download the template",
     noList: "Type the list or choose a spreadsheet",
     wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",
+    correctLines: "Correct them in the list below, then draw again.",
     outsiders: {
       individual: "A person outside the registry",
       collective: "A collective outside the registry",

@@ -2,9 +2,14 @@ import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
 import { namesTeam } from "#schemas/values/person-name.ts";
-import type { UnitFinder } from "../awardee-rows/find-units.rules.ts";
 import { isDitto } from "../awardee-rows/ditto.rules.ts";
-import { describesPerson, namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
+import type { UnitFinder } from "../awardee-rows/find-units.rules.ts";
+import {
+  describesPerson,
+  namesCollective,
+  readTitledName,
+  splitPersonCell,
+} from "../awardee-rows/person-cell.rules.ts";
 import { type Awardee, type AwardeeProblem, readAwardee } from "../awardee-rows/read-awardee.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import { beginsWithPost } from "../awardee-rows/workplaces.rules.ts";

@@ -5,7 +5,7 @@ import { getNomineeKind } from "#functions/tracking/award-register/register.rule
 import { awardCodes, grantedAs, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { RegisterRow } from "#schemas/registry/register-row.ts";
-import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { isTeamAward } from "#schemas/rules/award-history.rules.ts";
 import { awardRowStanding } from "#schemas/rules/award-standing.rules.ts";
 import { hasSameNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
@@ -51,9 +51,8 @@ export function listRegisterAwards(
     const unit = units.get(organisationId);
     const nomineeKind = getNomineeKind(row, unit);
     const isCounted =
-      "issuer" in row
-        ? grantIds.has(row.id)
-        : (grantsByUnit.get(organisationId) ?? []).some((grant) => standsForGrant(row, grant, unit));
+      ("issuer" in row && grantIds.has(row.id)) ||
+        (grantsByUnit.get(organisationId) ?? []).some((grant) => standsForGrant(row, grant, unit));
     if (isCounted) return [];
 
     const { name } = awardRowStanding(row);
@@ -75,11 +74,15 @@ export function listRegisterAwards(
   );
 }
 
-/** A registry file may list a grant before its paper is recorded, with the unit's name in any wording, or no number. */
-function standsForGrant(row: PastAward, grant: OutsideGrant, unit: Organisation | undefined): boolean {
+/**
+ * A registry file, an old register or the unit itself may list a grant before its paper is recorded, with the unit's name
+ * in any wording. A registry file may give no number.
+ */
+function standsForGrant(row: RegisterRow, grant: OutsideGrant, unit: Organisation | undefined): boolean {
   const { name, paper } = awardRowStanding(row);
   const unitNames = unit ? [unit.name, ...listFormerNames(unit)] : [];
-  const isUnitsRow = getNomineeKind(row, unit) === "collective" && !isTeamAward(row, unitNames);
+  const isTeamsRow = "issuer" in row ? isTeamName(name, unitNames) : isTeamAward(row, unitNames);
+  const isUnitsRow = getNomineeKind(row, unit) === "collective" && !isTeamsRow;
   const isUnitsGrant = grant.nomineeKind === "collective" && !isTeamName(grant.name, unitNames);
   const isSameAwardee = isSameName(name, grant.name) || (isUnitsRow && isUnitsGrant);
   return row.award === grantedAs(grant.award) && isSameAwardee && (paper === undefined || hasSameNumber(paper, grant));

@@ -35,7 +35,7 @@ export function SpreadsheetField({ errors, required }: SpreadsheetFieldProps) {
 const maxErrorsShown = 200;
 
 /** Lists the cells that must be fixed before a spreadsheet is accepted, if there are any. */
-export function CellErrorTable(props: { readonly invalidCells: readonly CellError[] }) {
+export function CellErrorTable(props: { readonly invalidCells: readonly CellError[]; readonly advice?: string | undefined }) {
   const { language } = usePageContext();
   const { invalidCells } = props;
   const messages = spreadsheetMessages[language];
@@ -44,7 +44,7 @@ export function CellErrorTable(props: { readonly invalidCells: readonly CellErro
   return (
     <>
       <Notice kind="problem" title={messages.wrongTitle(invalidCells.length)}>
-        <p>{messages.wrongNext}</p>
+        <p>{props.advice ?? messages.wrongNext}</p>
       </Notice>
       <DataTable
         caption={messages.wrongShown(shown.length, invalidCells.length)}

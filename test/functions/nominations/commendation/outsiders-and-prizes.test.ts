@@ -90,6 +90,12 @@ it("draws an uploaded sheet after its questions, and asks none when it is drawn 
   expect((await post({ lines }, { query })).id).toBe(id);
 });
 
+it("sends the office back to its sheet only for an error that the lines cannot mend", async () => {
+  const advice = "Sửa các ô này trong bảng tính";
+  expect((await post({}, { csv: "Họ và tên,Đơn vị,Chức vụ\nLê An,HTX Pô Kô," })).text).not.toContain(advice);
+  expect((await post({}, { csv: "Họ và tên,Đơn vị,Chức vụ\nLê An,HTX Pô Kô,#REF!" })).text).toContain(advice);
+});
+
 describe("an outsider", () => {
   const line = "Bà Trần Thị Hoa; Cá nhân ngoài danh bạ; Chủ tịch UBND xã An Lạc";
 
@@ -103,7 +109,14 @@ describe("an outsider", () => {
   it("gets nothing added to her corrected post", async () => {
     const id = await file(line);
     const position = "Phó Chủ tịch UBND xã An Lạc";
-    const fields = { ...heading, name: "Trần Thị Hòa", whose: "own", position, award: "COMMENDATION", reason: "Đánh máy nhầm" };
+    const fields = {
+      ...heading,
+      name: "Trần Thị Hòa",
+      whose: "own",
+      position,
+      award: "COMMENDATION",
+      reason: "Đánh máy nhầm",
+    };
     const request = aRequest("lan", `submission=${id}&line=0`, { unit: "lm-kon-tum" }, fields);
     const entryId = (await enterAward(deps, request)).headers!["location"]!.split("/").at(-1)!;
     await answerEntry(deps, aRequest("lan", "", { id: entryId }, { action: "send" }));
@@ -114,7 +127,9 @@ describe("an outsider", () => {
     const { body } = await deps.request("lan", id + href.slice(href.indexOf("?")));
     const { holders } = deps.readDrawnContent(body as Uint8Array) as PrintedCertificates;
     expect(holders).toMatchObject([{ name: "Bà Trần Thị Hòa", about: position }]);
-    expect(await readReport()).toContain(`Trần Thị Hòa|${position}|Giấy khen`);
+    const report = await readReport();
+    expect(report).toContain(`Trần Thị Hòa|${position}|Giấy khen`);
+    expect(report.match(/Trần Thị H[oò]a/gu)).toHaveLength(1);
   });
 });
 

@@ -157,7 +157,11 @@ it.each([
 });
 
 it("reads a sheet's ditto mark as the cell above it", async () => {
-  const rows = await readSheet("Họ và tên|Đơn vị|Chức vụ|Thành tích", "Lê An|HTX Sen Vàng|Kế toán|Tốt", "Lê Ba|nt|Thủ kho|-nt-");
+  const rows = await readSheet(
+    "Họ và tên|Đơn vị|Chức vụ|Thành tích",
+    "Lê An|HTX Sen Vàng|Kế toán|Tốt",
+    "Lê Ba|nt|Thủ kho|-nt-",
+  );
   expect(read(rows)).toEqual(["sen|@Lê An|Kế toán|Tốt", "sen|@Lê Ba|Thủ kho|Tốt"]);
 });
 

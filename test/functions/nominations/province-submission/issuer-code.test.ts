@@ -89,11 +89,14 @@ describe("drawing", () => {
     expect((await open(listAddress)).hidden("issuerCode")).toBe("LMHTX");
   });
 
-  it.each([{ issuerCode: "LM" }, { collectivePrizeDong: "700.000", individualPrizeDong: "300.000" }])("does not let a draft without %j pass for the signed copy", async (fields) => {
-    const papers = [await find(await drawList({})), await find(await drawList(fields))];
-    const [usual, own] = papers.map(({ drawn }) => extractList(readContent(drawn)));
-    expect(own).not.toEqual(usual);
-  });
+  it.each([{ issuerCode: "LM" }, { collectivePrizeDong: "700.000", individualPrizeDong: "300.000" }])(
+    "does not let a draft without %j pass for the signed copy",
+    async (fields) => {
+      const papers = [await find(await drawList({})), await find(await drawList(fields))];
+      const [usual, own] = papers.map(({ drawn }) => extractList(readContent(drawn)));
+      expect(own).not.toEqual(usual);
+    },
+  );
 });
 
 describe("filing", () => {

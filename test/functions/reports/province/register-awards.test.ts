@@ -79,10 +79,16 @@ it("gives a half-year the decisions that are dated in it, for whatever year", as
   expect(await readAwardLines("year=2022&part=H2")).toEqual([expect.stringContaining("- Bằng khen"), districts]);
 });
 
-it.each([[{ citation: "Số 01/QĐ-UBND" }], [{}]])(
-  "counts a grant once if a registry file has it too, with %j",
-  async (row) => {
-    await record({ nominee: "Hợp tác xã mẫu số một", award: "MERIT_PROVINCE", ...row });
+const twin = { nominee: "Hợp tác xã mẫu số một", award: "MERIT_PROVINCE" } as const;
+
+it.each([
+  ["a registry file", () => record({ ...twin, citation: "Số 01/QĐ-UBND" })],
+  ["a registry file without its number", () => record(twin)],
+  ["a confirmed entry", () => enter(1, { ...twin, nomineeKind: "collective", date: "2022-10-03" })],
+])(
+  "counts a grant once if %s has it too",
+  async (_source, store) => {
+    await store();
     const paper = {
       number: 1,
       allianceId: "lm-kon-tum",
