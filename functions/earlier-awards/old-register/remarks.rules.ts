@@ -1,3 +1,4 @@
+import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
 import type { Remark } from "#schemas/earlier-awards/award-list.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 
@@ -45,12 +46,6 @@ const harmlessHeading = phrases(
 /** No list holds every place. Its capitals tell "Huyện Sa Thầy" from "Huyện đề xuất", and so does a letterhead. */
 const placeName =
   /(?<=(?:[Tt]ỉnh|[Tt]hành phố|TP\.?|[Hh]uyện|[Xx]ã|[Pp]hường))(?: \p{Lu}[\p{Ll}'’]*(?!\p{L})){1,3}|(?<=^LIÊN MINH (?:HTX|HỢP TÁC XÃ) (?:TỈNH|THÀNH PHỐ|TP\.?))(?: \p{Lu}+){1,3}$|^[\p{L} ]{1,20}(?=, ngày)/gu;
-
-/** Only a second guard, for text that is otherwise trusted. It needs the accents: "Huy" is a name. */
-const refusal =
-  /(?<!\p{L})(?:(?:không|chưa|ko) (?:đạt|được|đủ|khen|xét|duyệt|công nhận|có (?:qđ|quyết định))|(?:đã|bị|xin) (?:rút|loại|kỷ luật)|(?<=^|\()(?:rút|bỏ|loại|trượt)(?=\)|$)|(?<!tiêu |phân )h(?:ủy|uỷ)|(?:đang|mới|đã) (?:đề nghị|trình)|^(?:đề nghị|dự kiến)|(?<!trì )hoãn|chờ (?:ký|xét|duyệt|qđ|quyết định)|trả (?:lại )?hồ sơ|bị thu hồi|thu hồi(?= (?:giấy|bằng|cờ|danh hiệu|qđ|quyết định|khen|theo|năm)|\P{L}*$))(?!\p{L})/iu;
-
-export const hintsAtRefusal = (text: string): boolean => refusal.test(text.normalize("NFC"));
 
 /** Reads a heading, a title or a tab's name. */
 export function readHeading(text: string): Remark {

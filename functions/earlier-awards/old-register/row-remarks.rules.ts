@@ -1,3 +1,4 @@
+import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
 import { cellText, isFilled } from "#functions/platform/pure/tables/cells.ts";
 import type { Header } from "#functions/platform/pure/tables/find-header.ts";
 import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
@@ -8,14 +9,7 @@ import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { emptyCellText } from "./old-register.messages.ts";
 import { lacksDecisionCode } from "./read-decision.rules.ts";
 import { type RegisterColumn, registerTable } from "./register-table.rules.ts";
-import {
-  findMarks,
-  findStrayRemarks,
-  hintsAtRefusal,
-  isVerdictColumn,
-  putDoubtsFirst,
-  readRemarkCells,
-} from "./remarks.rules.ts";
+import { findMarks, findStrayRemarks, isVerdictColumn, putDoubtsFirst, readRemarkCells } from "./remarks.rules.ts";
 import { mapRowHeadings } from "./row-headings.rules.ts";
 
 type RegisterRow = SheetDataRow<RegisterColumn>;

@@ -13,7 +13,7 @@ import { normaliseMerit } from "../achievement-report/merit.rules.ts";
 import { createUnitFinder } from "../awardee-rows/find-units.rules.ts";
 import { refuseContradictions } from "../people-list/contradictions.rules.ts";
 import { drawAndStore, type DrawDeps } from "../province-submission/draw/draw-and-store.ts";
-import { pickPrizes } from "../province-submission/prize-fields.rules.ts";
+import { suggestPrizes } from "../province-submission/prize-fields.rules.ts";
 import { listOwnSubmissions, type SenderRequest } from "../province-submission/sender.ts";
 import {
   chooseNumberAndCode,
@@ -59,7 +59,7 @@ async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own:
     number: draft?.number?.toString(),
     issuerCode: suggestIssuerCode(draft, existing, alliance.id),
     sharedMerit: draft?.sharedMerit,
-    ...pickPrizes(draft),
+    ...suggestPrizes(draft),
     date: suggestDate(draft, today),
     signer: signer?.name,
     signsAs: signer?.signsAs ?? "own",

@@ -68,6 +68,7 @@ export const commendationMessages = defineMessages({
         "Tập thể không có chức vụ. Xóa chữ này, hoặc chuyển sang phần thành tích: Tên; Đơn vị; ; Thành tích",
       "two-posts": "Dòng này ghi chức vụ ở hai chỗ. Ghi theo thứ tự: Họ và tên; Đơn vị; Chức vụ; Thành tích",
       "not-a-merit": "Đây là địa chỉ, tên riêng hoặc số tiền, không phải thành tích. Xin xóa, hoặc viết thành một câu",
+      objection: "Bảng có ghi chú về tên này. Nếu không tặng, xóa cả dòng. Nếu vẫn tặng, xóa phần trong ngoặc vuông",
       ditto: spreadsheetMessages.vi.problems.ditto,
       "ambiguous-unit":
         "Có nhiều đơn vị trùng tên này. Thay tên bằng mã số đăng ký, hoặc bằng ô “Mã” của đơn vị trong bảng tính danh bạ",
@@ -125,6 +126,8 @@ export const commendationMessages = defineMessages({
       "collective-post": "A collective has no position. Remove this, or make it the merit: Name; Unit; ; Merit",
       "two-posts": "The line has a position in two places. Use this order: Full name; Unit; Position; Merit",
       "not-a-merit": "This is an address, a name or an amount, not a merit. Remove it, or write a sentence",
+      objection:
+        "The sheet has a remark on this name. Delete the line, or only the square brackets’ part to commend it",
       ditto: spreadsheetMessages.en.problems.ditto,
       "ambiguous-unit":
         "Several units have this name. Enter the registration number instead, or the unit’s “Mã” from the registry’s spreadsheet",

@@ -9,6 +9,7 @@ import { type ListColumn, type ListRow, nameByUnit, withoutEndMark } from "./lis
 type Cells = Readonly<Record<ListColumn, string>>;
 
 const listMarker = /^\s*(?:\d{1,3}[.)]\s|\d{1,3}\t|[-+•]\s)/u;
+const objectionMark = /^\[([^\]]*)\] ?/u;
 
 /**
  * Parses lines whose parts are separated by semicolons, or by tabs if they were pasted from a spreadsheet. Returns
@@ -25,7 +26,10 @@ export function parseListLines(
     if (lines.length === maxSubmissionEntries) return undefined;
     lines.push({ line, number: index + 1 });
   }
-  return lines.map(({ line, number }) => nameByUnit({ ...parseLine(line, findUnits), at: () => nameLine(number) }));
+  return lines.map(({ line, number }) => {
+    const [mark = "", objection] = objectionMark.exec(line) ?? [];
+    return nameByUnit({ ...parseLine(line.slice(mark.length), findUnits), objection, at: () => nameLine(number) });
+  });
 }
 
 /** A line ends with its merit, which may contain semicolons. */
@@ -58,7 +62,8 @@ function countCellsBeforeMerit([name = "", second = "", third = ""]: readonly st
 
 /** Writes each row as the shortest line that is read as the same cells, so that an address never becomes a merit. */
 export function formatListLines(rows: readonly ListRow[], findUnits: UnitFinder): string {
-  return rows.map((row) => formatLine(row, findUnits)).join("\n");
+  const formatMark = ({ objection }: ListRow) => (objection === undefined ? "" : `[${objection}] `);
+  return rows.map((row) => formatMark(row) + formatLine(row, findUnits)).join("\n");
 }
 
 function formatLine(row: ListRow, findUnits: UnitFinder): string {

@@ -13,6 +13,7 @@ import { maxSubmissionEntries } from "#schemas/submissions/province-submission.t
 import type { PersonName } from "#schemas/values/person-name.ts";
 import { resolveDittos } from "../awardee-rows/ditto.rules.ts";
 import { joinNameLines, namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
+import { hintsAtRefusal } from "../awardee-rows/refusal-words.rules.ts";
 import { peopleTable } from "../people-list/people-sheet.rules.ts";
 import { noteUnusedSalutations, readSalutation, salutationHeadings } from "../people-list/salutation-column.rules.ts";
 import { listSheetText } from "./commendation.messages.ts";
@@ -26,6 +27,8 @@ export type ListColumn = Exclude<SheetColumn, "salutation">;
 export type ListRow = Readonly<Record<ListColumn, string>> & {
   readonly at: (column: ListColumn) => string;
   readonly isUnnumbered?: boolean;
+  /** What the sheet says against commending this row. Its line keeps that in square brackets, until she deletes it. */
+  readonly objection?: string | undefined;
 };
 
 const { heads } = listSheetText;
@@ -81,7 +84,20 @@ function fromSheetRow(row: SheetDataRow<SheetColumn>): ListRow {
     merit: Line.parse(text("merit")),
     at,
     isUnnumbered,
+    objection: findObjection(row),
   });
+}
+
+/** Unlike an old register, a list is still a proposal, so these words say nothing against a row. */
+const proposalWords = /đề nghị|dự kiến|trình|chờ ký/giu;
+
+/** Finds a remark or a group's heading such as "Không đạt". A tick stands for its column's heading. */
+function findObjection({ groups, listUnread }: SheetDataRow<SheetColumn>): string | undefined {
+  const remarks = listUnread().map(({ heading, text }) => (/^[x✓✔v1]$/iu.test(text) ? heading : text));
+  const texts = [...remarks, ...groups.map(({ text }) => text)].map((text) =>
+    Line.parse(text.replaceAll(/[[\]]/gu, " ")),
+  );
+  return texts.find((text) => hintsAtRefusal(text.replaceAll(proposalWords, "…")));
 }
 
 /** A list that was copied from a letter ends each item with a semicolon or a full stop. An initial keeps its own. */

@@ -13,7 +13,7 @@ import { findRepeatedProposal } from "./draw/find-repeated.ts";
 import { getDefaultAddressee } from "./draw/submission-document.rules.ts";
 import { loadOverview } from "./load-overview.ts";
 import { type AwaitingGroup, SubmissionsPage } from "./prepare-submission.page.tsx";
-import { pickPrizes } from "./prize-fields.rules.ts";
+import { suggestPrizes } from "./prize-fields.rules.ts";
 import type { SenderRequest } from "./sender.ts";
 import {
   chooseNumberAndCode,
@@ -104,7 +104,7 @@ function suggestInput(
     number: draft?.number?.toString(),
     signer: signer?.name,
     signsAs: signer?.signsAs ?? "own",
-    ...pickPrizes(draft),
+    ...suggestPrizes(draft),
     listed: awaiting
       .map(({ id }) => id)
       .filter(isTicked)

@@ -1,4 +1,5 @@
 import { field } from "#functions/platform/forms/field.rules.ts";
+import { formatFigureForInput } from "#functions/platform/pure/number-input.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { PrizeAmounts, ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { prizeMessages } from "../prize/prize.messages.ts";
@@ -6,6 +7,7 @@ import { prizeMessages } from "../prize/prize.messages.ts";
 /** An office's sheets count in thousands, so "300" must not be printed as 300 đồng. */
 const minPrizeDong = 10_000;
 const maxPrizeDong = 100_000_000;
+const inDong = { kind: "money", exponent: 0 } as const;
 
 /** The amounts of an alliance's own decision. It pays from its own fund, so no table of ours has them. */
 export function prizeFields(language: Language, kind: ProvinceSubmission["kind"]) {
@@ -15,7 +17,7 @@ export function prizeFields(language: Language, kind: ProvinceSubmission["kind"]
     const dong = field.number({
       label,
       hint: messages.hint,
-      of: { kind: "money", exponent: 0 },
+      of: inDong,
       unit: "đồng",
       width: "medium",
       ...limits,
@@ -27,7 +29,15 @@ export function prizeFields(language: Language, kind: ProvinceSubmission["kind"]
 }
 
 /** Only a decision that is drawn again suggests its amounts. A new one starts without any, because it may be unpaid. */
-export const pickPrizes = ({ collectivePrizeDong, individualPrizeDong }: PrizeAmounts = {}): PrizeAmounts => ({
+export function suggestPrizes(draft: PrizeAmounts | undefined): Record<keyof PrizeAmounts, string | undefined> {
+  const format = (dong: number | undefined) => (dong === undefined ? undefined : formatFigureForInput(dong, inDong));
+  return {
+    collectivePrizeDong: format(draft?.collectivePrizeDong),
+    individualPrizeDong: format(draft?.individualPrizeDong),
+  };
+}
+
+export const pickPrizes = ({ collectivePrizeDong, individualPrizeDong }: PrizeAmounts): PrizeAmounts => ({
   ...(collectivePrizeDong !== undefined && { collectivePrizeDong }),
   ...(individualPrizeDong !== undefined && { individualPrizeDong }),
 });

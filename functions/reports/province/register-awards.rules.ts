@@ -52,7 +52,7 @@ export function listRegisterAwards(
     const nomineeKind = getNomineeKind(row, unit);
     const isCounted =
       ("issuer" in row && grantIds.has(row.id)) ||
-        (grantsByUnit.get(organisationId) ?? []).some((grant) => standsForGrant(row, grant, unit));
+      (grantsByUnit.get(organisationId) ?? []).some((grant) => standsForGrant(row, grant, unit));
     if (isCounted) return [];
 
     const { name } = awardRowStanding(row);

@@ -35,7 +35,10 @@ export function SpreadsheetField({ errors, required }: SpreadsheetFieldProps) {
 const maxErrorsShown = 200;
 
 /** Lists the cells that must be fixed before a spreadsheet is accepted, if there are any. */
-export function CellErrorTable(props: { readonly invalidCells: readonly CellError[]; readonly advice?: string | undefined }) {
+export function CellErrorTable(props: {
+  readonly invalidCells: readonly CellError[];
+  readonly advice?: string | undefined;
+}) {
   const { language } = usePageContext();
   const { invalidCells } = props;
   const messages = spreadsheetMessages[language];

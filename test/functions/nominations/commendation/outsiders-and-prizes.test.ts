@@ -59,7 +59,7 @@ function aRequest(who: string, query: string, params: Fields = {}, fields?: Fiel
 }
 
 const readReport = async () =>
-  (await listParagraphs(await downloadProvinceReport(deps, aRequest("lan", "year=2022")))).join("|");
+  listParagraphs(await downloadProvinceReport(deps, aRequest("lan", "year=2022"))).join("|");
 
 it("draws an uploaded sheet after its questions, and asks none when it is drawn again", async () => {
   const csv = `STT,Họ và tên,"Chức vụ, đơn vị công tác"
@@ -72,7 +72,7 @@ it("draws an uploaded sheet after its questions, and asks none when it is drawn 
   expect(form.querySelectorAll("[name^=unit-][checked]")).toHaveLength(0);
 
   const findFields = (value: string) =>
-    [...form.querySelectorAll(`[value="${value}"]`)].map((one) => [one.getAttribute("name")!, value]);
+    [...form.querySelectorAll(`[value="${value}"]`)].map((one) => [one.getAttribute("name")!, value] as const);
   const answers = ["collective", "individual", "unit:htx-po-ko"].flatMap(findFields);
   const { id } = await post({ lines: form.querySelector("[name=lines]")!.textContent, ...Object.fromEntries(answers) });
 
@@ -174,7 +174,13 @@ describe("prize money", () => {
 
   it("stays when its list is drawn again, and is not offered to a new list", async () => {
     const { id } = await post({ lines, collectivePrizeDong: "1400000" });
-    expect([await readAmount(`${listQuery}&draft=${id}`), await readAmount(listQuery)]).toEqual(["1400000", ""]);
+    expect([await readAmount(`${listQuery}&draft=${id}`), await readAmount(listQuery)]).toEqual(["1.400.000", ""]);
+  });
+
+  it("is read again as the form suggests it", async () => {
+    const { id } = await post({ lines, collectivePrizeDong: "700000" });
+    const query = `${listQuery}&draft=${id}`;
+    expect((await post({ lines, collectivePrizeDong: await readAmount(query) }, { query })).id).toBe(id);
   });
 
   it("is on a decision that is drawn from dossiers, also when that is drawn again", async () => {
@@ -185,6 +191,6 @@ describe("prize money", () => {
 
     const { id } = await post({ listed, collectivePrizeDong: "1400000" }, { query });
     expect(await readPrize(id)).toEqual([`Tiền thưởng kèm theo là 1.400.000 đồng, ${fund}`, "Như Điều 3"]);
-    expect(await readAmount(`${query}&draft=${id}`)).toBe("1400000");
+    expect(await readAmount(`${query}&draft=${id}`)).toBe("1.400.000");
   });
 });

@@ -165,6 +165,36 @@ it("reads a sheet's ditto mark as the cell above it", async () => {
   expect(read(rows)).toEqual(["sen|@Lê An|Kế toán|Tốt", "sen|@Lê Ba|Thủ kho|Tốt"]);
 });
 
+describe("a sheet's remark", () => {
+  const readRemarked = (heading: string, remark: string) =>
+    readSheet(`STT|Họ và tên|Đơn vị|Chức vụ|${heading}`, `1|Lê An|HTX Sen Vàng|Kế toán|${remark}`);
+
+  it.each([
+    ["Ghi chú", "Không đạt", "objection"],
+    ["Ghi chú", "Đã rút; [xem lại]", "objection"],
+    ["Không đạt", "x", "objection"],
+    ["Ghi chú", "Đề nghị giấy khen", "sen|@Lê An|Kế toán"],
+    ["Ghi chú", "Khối 1", "sen|@Lê An|Kế toán"],
+  ])("under %j, %j gives %s", async (heading, remark, expected) => {
+    expect(read(await readRemarked(heading, remark))).toEqual([expected]);
+  });
+
+  it("no longer stops its line once she deletes it", async () => {
+    const line = formatListLines(await readRemarked("Ghi chú", "Không đạt"), findUnits);
+    expect(read(parse(line.replace("[Không đạt]", "")))).toEqual(["sen|@Lê An|Kế toán"]);
+  });
+
+  it("stops the rows below a heading", async () => {
+    const rows = await readSheet(
+      "STT|Họ và tên|Đơn vị",
+      "1|HTX Sen Vàng|",
+      "II|Không đủ điều kiện|",
+      "1|HTX chè Suối Mơ|",
+    );
+    expect(read(rows)).toEqual(["objection"]);
+  });
+});
+
 describe("an unknown unit", () => {
   it("is asked about once, and the answers complete an office's usual sheet", async () => {
     const rows = await readSheet(

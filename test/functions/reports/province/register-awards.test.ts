@@ -85,25 +85,22 @@ it.each([
   ["a registry file", () => record({ ...twin, citation: "Số 01/QĐ-UBND" })],
   ["a registry file without its number", () => record(twin)],
   ["a confirmed entry", () => enter(1, { ...twin, nomineeKind: "collective", date: "2022-10-03" })],
-])(
-  "counts a grant once if %s has it too",
-  async (_source, store) => {
-    await store();
-    const paper = {
-      number: 1,
-      allianceId: "lm-kon-tum",
-      seasonId: blocSeason.id,
-      year: 2022,
-      answeredOn: "2022-10-03",
-    };
-    await storeAnsweredSubmission(deps, paper, [
-      { name: unitName(1), kind: "collective", unit: "mau-1", award: "MERIT_PROVINCE", answer: "MERIT_PROVINCE" },
-    ]);
-    expect(await readAwardLines("year=2022")).toEqual([
-      expect.stringContaining("đã trình 01 tập thể; 01 tập thể được tặng"),
-    ]);
-  },
-);
+])("counts a grant once if %s has it too", async (_source, store) => {
+  await store();
+  const paper = {
+    number: 1,
+    allianceId: "lm-kon-tum",
+    seasonId: blocSeason.id,
+    year: 2022,
+    answeredOn: "2022-10-03",
+  };
+  await storeAnsweredSubmission(deps, paper, [
+    { name: unitName(1), kind: "collective", unit: "mau-1", award: "MERIT_PROVINCE", answer: "MERIT_PROVINCE" },
+  ]);
+  expect(await readAwardLines("year=2022")).toEqual([
+    expect.stringContaining("đã trình 01 tập thể; 01 tập thể được tặng"),
+  ]);
+});
 
 it("counts the awards of a province that was merged into it", async () => {
   const former = { id: "lm-cu", name: "Liên minh HTX tỉnh Cũ", kind: "provincial-alliance", province: "Cũ" };
