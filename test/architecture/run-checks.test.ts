@@ -32,12 +32,39 @@ it("reports the progress of a run until it ends", () => {
   const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   const reporter = new ProgressReporter();
   reporter.onTestRunStart([{}, {}, {}] as never);
-  reporter.onTestModuleEnd({ ok: () => false } as never);
+  reporter.onTestModuleEnd(aFinishedFile("local", 1, false));
   vi.advanceTimersByTime(10_000);
   reporter.onTestRunEnd();
   vi.advanceTimersByTime(10_000);
   expect(write.mock.calls).toEqual([["1 of 3 test files after 10 s, 1 with failures\n"]]);
 });
+
+it("ends a long run with each project's time and the 20 slowest files", () => {
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  const reporter = new ProgressReporter();
+  reporter.onTestRunStart([]);
+  for (let seconds = 1; seconds <= 21; seconds += 1)
+    reporter.onTestModuleEnd(aFinishedFile(seconds > 2 ? "browser" : "local", seconds));
+  reporter.onTestRunEnd();
+
+  const lines = String(write.mock.calls[0]?.[0]).match(/\S+ s .*/gu)!;
+  expect(lines.slice(0, 3)).toEqual([
+    "228.0 s  browser (19 files)",
+    "3.0 s  local (2 files)",
+    "21.0 s  21.test.ts (browser)",
+  ]);
+  expect(lines.at(-1)).toBe("2.0 s  2.test.ts (local)");
+});
+
+function aFinishedFile(name: string, seconds: number, isOk = true) {
+  const times = { prepareDuration: 0, setupDuration: 100, collectDuration: 400, duration: seconds * 1000 - 500 };
+  return {
+    ok: () => isOk,
+    project: { name },
+    relativeModuleId: `${seconds}.test.ts`,
+    diagnostic: () => times,
+  } as never;
+}
 
 it.each([
   ["typescript-native", "node_modules/typescript-native/bin/tsc"],
