@@ -1,4 +1,5 @@
 import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
+import { findCellProblem } from "#functions/platform/pure/tables/cells.ts";
 import type { Remark } from "#schemas/earlier-awards/award-list.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 
@@ -90,7 +91,9 @@ export const findStrayRemarks = (texts: readonly string[]): Remark[] =>
 
 /** Finds a mark beside a row's number, such as `3*`, and what a post has in brackets. */
 export function findMarks(serial: string, position: string): Remark[] {
-  const marked = [...(/^[\d\s.,()+–-]*$/u.test(serial) ? [] : [serial]), ...(position.includes("(") ? [position] : [])];
+  // Deleting a row turns the formulas that number the others into #REF!.
+  const isPlainSerial = /^[\d\s.,()+–-]*$/u.test(serial) || findCellProblem(serial) === "error";
+  const marked = [...(isPlainSerial ? [] : [serial]), ...(position.includes("(") ? [position] : [])];
   return marked.map((text) => ({ text, isHeading: false, isDoubtful: true }));
 }
 

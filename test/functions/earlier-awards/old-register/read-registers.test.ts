@@ -416,6 +416,7 @@ describe("what may deny an award", () => {
     ],
     ["a word in place of its number", [header, row, row.with(0, "Hủy")], ["", "Hủy"]],
     ["a mark beside its number", [header, row, row.with(0, "2*")], ["", "2*"]],
+    ["a broken formula as its number", [header, row, row.with(0, "#REF!")], ["", ""]],
     ["a heading between years", [header, ["Năm 2023"], row, [revoked], ["Năm 2023"], row], ["", revoked]],
     ["a heading between sections", [header, ["I. Cấp tỉnh"], row, [revoked], ["I. Cấp tỉnh"], row], ["", revoked]],
     ["a section without rows", [header, ["II", revoked], ["III", "Cá nhân"], row, ["IV", revoked]], [""]],
