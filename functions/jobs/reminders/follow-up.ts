@@ -129,8 +129,9 @@ function noteEscalation({ escalations }: Findings, pointer: RecordPointer, work:
   const key = `${work.kind} ${work.subject.id}`;
   if (!type || escalations.has(key)) return;
 
-  const isProvincialWork = work.nomination !== undefined && isProvincial(work.nomination);
-  const isListed = isLateWithoutStall(work, now) && !isProvincialWork;
+  // A province's lateness is its own affair, until the desk or the administrators are asked instead.
+  const isLeftToProvince = work.nomination !== undefined && isProvincial(work.nomination) && !work.escalatedTo;
+  const isListed = isLateWithoutStall(work, now) && !isLeftToProvince;
   const to = findEscalationRole(work);
   if (isListed || to) escalations.set(key, { type, ...ids, kind: work.kind, isListed, seenAt: now, ...(to && { to }) });
 }

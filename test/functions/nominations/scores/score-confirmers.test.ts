@@ -2,6 +2,8 @@
 
 import { parse } from "node-html-parser";
 import { afterEach, describe, expect, it } from "vitest";
+import { deskMessages } from "#functions/desk/board/desk.messages.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
 import { sweepDeadlines } from "#functions/jobs/sweep-deadlines.handler.ts";
 import { correctScore } from "#functions/nominations/scores/correction/correct-score.handler.ts";
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
@@ -11,6 +13,7 @@ import { maxEscalationsPerType } from "#schemas/work/escalation.ts";
 import { aNominationInStage, stageRecordFor } from "#test/support/a-nomination.ts";
 import { anId } from "#test/support/a-session.ts";
 import { aBloc, blocFixture, type BlocFixture, blocSeason, range, unitName } from "#test/support/bloc-fixture.ts";
+import { visitNational } from "#test/support/one-province.ts";
 import { readTraceTurn, readTraceValue } from "#test/support/stated-turns.ts";
 
 let deps: BlocFixture;
@@ -64,6 +67,16 @@ describe("a score's correction that nobody confirms", () => {
 
     expect(await findTask("admin")).toBeDefined();
     expect(readTraceValue(await openDossier(), "Xử lý thay")?.text).toMatch(/^Người quản trị, từ /u);
+  });
+
+  it("is on the national board once it is late with the desk", async () => {
+    await correct([]);
+    deps.setNow(weeksLater);
+    await sweepDeadlines(deps);
+
+    const { text } = parse(String((await showDesk(deps, visitNational(deps.viewer("desk")))).body));
+    expect(text).toContain(unitName(16));
+    expect(text).not.toContain(deskMessages.vi.holders.allClear);
   });
 
   it("leaves the desk at the next sweep once the province has a second reviewer", async () => {
