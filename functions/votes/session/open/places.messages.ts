@@ -12,7 +12,7 @@ export const placesMessages = defineMessages({
         "Khối đã đề nghị đủ số Cờ thi đua và Bằng khen của năm nay. Để kết thúc các hồ sơ còn lại, xin ghi kết quả cuộc họp",
     },
     howTaken:
-      "Phiên hoặc cuộc họp chưa có kết quả đang giữ các suất mà nó có thể trao. Suất đã trao không được bầu lại: nếu đơn vị được chọn rút đề nghị sau khi có kết quả, suất đó để trống.",
+      "Suất đã trao không được bầu lại: nếu đơn vị được chọn rút đề nghị sau khi có kết quả, suất đó để trống. Nếu có phiên hoặc cuộc họp chưa có kết quả, các suất đưa ra ở đó cũng được tính.",
   },
   en: {
     errors: {
