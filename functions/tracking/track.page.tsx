@@ -91,7 +91,7 @@ function getCurrentStepState(view: NominationView): TrackStage["state"] {
   return isClockStopped(view.nomination) ? "held" : "current";
 }
 
-function isViewersTurn({ nomination, trace, is }: NominationView): boolean {
-  if (nomination.state !== "in-stage") return is.owner && trace?.waitsFor !== "place";
+function isViewersTurn({ nomination, trace, is, ownerEnded }: NominationView): boolean {
+  if (nomination.state !== "in-stage") return is.owner && !ownerEnded && trace?.waitsFor !== "place";
   return trace?.work !== undefined && trace.isHolder && !isPaused(trace.work);
 }

@@ -121,7 +121,9 @@ export const OpenCount = WaitingCount.extend({
   /** Set only at a cluster's vote. */
   clusterId: Slug.optional(),
   /** Their pause (`held` for a hold), or that they are in a meeting's record or were left undecided by a session. */
-  mark: z.enum(["held", "duplicate", "score", "no-place", "vote-obstacle", "meeting", "undecided"]).optional(),
+  mark: z
+    .enum(["held", "duplicate", "score", "unit-ended", "no-place", "vote-obstacle", "meeting", "undecided"])
+    .optional(),
   /** Set on the counter of a single nomination whose block the desk must end or whose score is being corrected, since no index lists those. */
   blockedId: Id.optional(),
   /** The decision that lists them, or did until it was cancelled. */

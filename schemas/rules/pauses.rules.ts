@@ -21,6 +21,7 @@ export const pauses = {
   hold: { applies: (nomination) => findBlock(nomination) === "hold", deadline: "stopped" },
   duplicate: { applies: (nomination) => findBlock(nomination) === "duplicate", deadline: "stopped" },
   score: { applies: isPausedForScore, deadline: "stopped" },
+  "unit-ended": { applies: isKeptForEndedUnit, deadline: "stopped" },
   "no-place": { applies: lacksPlace, deadline: "last-day" },
   "vote-obstacle": { applies: isLeaderObstructed, deadline: "for-desk" },
 } as const satisfies Record<string, PauseRule>;
@@ -44,6 +45,10 @@ export const isClockStopped = (nomination: PauseFields): boolean => findPausedDe
 /** A withdrawn dossier keeps its `wait`. The corrected one is paused before a later write marks its bloc. */
 function isPausedForScore({ state, proposedScore, wait }: PauseFields): boolean {
   return state === "in-stage" && (proposedScore !== undefined || wait?.isPausedForScore === true);
+}
+
+function isKeptForEndedUnit({ state, wait }: PauseFields): boolean {
+  return state === "returned" && wait?.hasUnitEnded === true;
 }
 
 /** A bloc without a place is its reviewer's task, so she is not excused. */

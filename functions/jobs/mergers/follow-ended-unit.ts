@@ -28,7 +28,9 @@ export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nominatio
 
   const now = deps.clock.now();
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
-  if (!unit || !hasLostDossiers(unit, toLocalDate(now))) return nomination;
+  if (!unit) return nomination;
+  if (!hasLostDossiers(unit, toLocalDate(now)))
+    return markUnitEnd(deps, nomination, hasUnitEnded(unit, toLocalDate(now)));
 
   const stage = await deps.nominations.findStage(nomination.id, nomination.visit);
   if (!stage || stage.answer) return nomination;
@@ -42,6 +44,16 @@ export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nominatio
   return (await saveMove(deps, { move, before: nomination, stage, actor, at: now })).nomination;
 }
 
+/** Pauses a dossier while a mistaken last day can still be cleared, so that nobody is late with it or reminded. */
+async function markUnitEnd(deps: EndedUnitDeps, before: Nomination, hasEnded: boolean): Promise<Nomination> {
+  if (hasEnded === (before.wait?.hasUnitEnded ?? false)) return before;
+  return saveEdit(deps, { before, after: withUnitEnd(before, hasEnded), events: [] });
+}
+
+function withUnitEnd(nomination: Nomination, hasEnded: boolean): Nomination {
+  return { ...nomination, wait: { ...nomination.wait, hasUnitEnded: hasEnded || undefined } };
+}
+
 /** The nominee stays as submitted. */
 async function passToSuccessor(
   deps: EndedUnitDeps,
@@ -51,7 +63,8 @@ async function passToSuccessor(
 ): Promise<Nomination> {
   const seat = { role: "officer", organisationId: successor.id } as const;
   const by = { actor, at: deps.clock.now(), reason: mergerReason(unit, successor) };
-  const { after, event, stage: moved } = applyReassignment({ ...before, ownerId: successor.id }, stage, seat, by);
+  const passed = { ...withUnitEnd(before, false), ownerId: successor.id };
+  const { after, event, stage: moved } = applyReassignment(passed, stage, seat, by);
 
   const [requests, notices] = await Promise.all([
     buildMailsForRevisers(deps, after, (context) =>

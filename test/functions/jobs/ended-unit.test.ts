@@ -23,6 +23,7 @@ import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { clusterSeat } from "#schemas/rules/registry/cluster.rules.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { seatChangeDriver } from "#test/functions/registry/seat-change-fixture.ts";
@@ -305,6 +306,19 @@ describe("a unit that is ended while it has open dossiers", () => {
     expect(await listTaskKinds()).toContain("revision");
     expect((await deps.nomination(2)).noted).not.toContainEqual(expect.objectContaining({ kind: "unit-ended" }));
     expect(listMailsTo("hoa").map(({ subject }) => subject)).toContain("Danh bạ ghi đơn vị vẫn hoạt động: HTX Pô Kô");
+  });
+
+  it.each([
+    ["its date is cleared", { until: "" }],
+    ["its successor takes over", { until: dissolved.until, heir: names["htx-moi"] }],
+  ])("has the returned one paused until %s", async (_name, edit) => {
+    await editUnit("htx-po-ko", dissolved);
+    await sweepOn("10-11");
+    expect(findPause(await deps.nomination(1))).toBe("unit-ended");
+
+    await editUnit("htx-po-ko", edit);
+    await sweepOn("10-14");
+    expect(findPause(await deps.nomination(1))).toBeUndefined();
   });
 
   it("is not late with a correction whose deadline passes meanwhile", async () => {

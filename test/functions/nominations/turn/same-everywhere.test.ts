@@ -442,6 +442,11 @@ function returnWithoutPlace(fields: Partial<Nomination>) {
   return deps.waitAt(1, "province-review", { ...fields, state: "returned", holder: seatOf(officer), wait });
 }
 
+function returnToEndedUnit() {
+  const wait = { hasUnitEnded: true } as const;
+  return deps.waitAt(1, "province-review", { state: "returned", holder: seatOf(officer), wait });
+}
+
 const lackingPlace = {
   turn: { holder: officer, waitsFor: "place", due: stageDue },
   label: "Đã hết suất",
@@ -484,6 +489,15 @@ const pauseCases: Record<Pause, Record<string, PauseCase>> = {
     "a corrected score, in a vote that has passed to the reviewer": {
       ...awaitingScore,
       cause: () => proposeScore(1, { holder: seatOf(reviewer) }),
+    },
+  },
+  "unit-ended": {
+    "a return to a unit that has ended": {
+      cause: returnToEndedUnit,
+      turn: { holder: officer, waitsFor: "revision" },
+      label: "Đơn vị đã ngừng hoạt động",
+      isStopped: true,
+      onLargeBoard: "1 tạm dừng",
     },
   },
   "no-place": {
