@@ -12,10 +12,11 @@ import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { listScanPages } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { confirmOthersOfAnswer } from "./confirm-together.ts";
+import { confirmOthersOfAnswer, formatContinuationPath } from "./confirm-together.ts";
 import { isPartlyConfirmed } from "./correction/confirm-correction.ts";
 import { finishCorrection } from "./correction/finish-renumbering.ts";
 import { type LinkedCorrections, loadLinkedCorrections, renumberTogether } from "./correction/linked-corrections.ts";
+import { findLastConfirmedLine } from "./correction/recorded-line.ts";
 import { type EntryAction, listEntryActions, type PaperLine, selectConfirmable } from "./earlier-award.rules.ts";
 import { confirmForm, reasonForm } from "./entry-form.rules.ts";
 import { EntryPage, type EntryPageProps } from "./entry.page.tsx";
@@ -44,6 +45,7 @@ type ViewedEntry = HandledEntry & {
   readonly linked: LinkedCorrections | undefined;
   readonly actions: readonly EntryAction[];
   readonly lines: readonly PaperLine[];
+  readonly lastLine: number | undefined;
 };
 
 /**
@@ -78,9 +80,10 @@ async function loadViewedEntry(deps: AnswerDeps, request: AnswerRequest): Promis
   const viewer = await loadJudge(deps, request.viewer);
   const { entry, seat, ...scope } = await loadEntry(deps, viewer, request.params.id);
   const actions = listEntryActions(viewer, scope, entry);
-  const lines = await loadPaperLines(deps, viewer, scope, entry);
+  const lastLine = await findLastConfirmedLine(deps, entry, request.form);
+  const lines = lastLine === undefined ? await loadPaperLines(deps, viewer, scope, entry) : [];
   const linked = actions.length > 0 ? await loadLinkedCorrections(deps, entry) : undefined;
-  return { entry, scope, viewer, seat, actions, lines, linked };
+  return { entry, scope, viewer, seat, actions, lines, lastLine, linked };
 }
 
 async function removeScanPage(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry): Promise<Reply> {
@@ -119,19 +122,19 @@ async function makeMove(deps: AnswerDeps, request: AnswerRequest, viewed: Viewed
 }
 
 async function confirmEntry(deps: AnswerDeps, request: AnswerRequest, viewed: ViewedEntry, move: Move): Promise<Reply> {
-  const { entry, viewer, linked } = viewed;
+  const { entry, viewer, linked, lastLine } = viewed;
   if (linked?.blocker) return showAgain(request, viewed, { problem: "numberTaken" });
   if (linked && linked.others.length > 0) return confirmLinked(deps, request, viewed, linked);
 
   // This entry's page offers to confirm the rest, so it is confirmed last.
-  const hasMoreToConfirm =
-    (await includesOtherLines(deps, request, entry)) && !(await confirmOthersOfAnswer(deps, viewer, entry));
-  if (hasMoreToConfirm) return seeOther(`${routes.earlierAward(entry.id)}?said=more`);
+  const left =
+    (await includesOtherLines(deps, request, entry)) && (await confirmOthersOfAnswer(deps, viewer, entry, lastLine));
+  if (left) return seeOther(formatContinuationPath(entry.id, left));
   if (await isDuplicate(deps, entry)) return showAgain(request, viewed, { problem: "duplicate" });
 
   await recordMove(deps, viewed, move);
   const next = await findRowInOtherPart(deps, viewer, entry);
-  return seeOther(next ? `${routes.earlierAward(next.id)}?said=more` : routes.earlierAward(entry.id));
+  return seeOther(next ? formatContinuationPath(next.id) : routes.earlierAward(entry.id));
 }
 
 /** Confirms the corrections of decisions that pass numbers to each other. The sweep finishes the lines that are left. */
@@ -148,8 +151,10 @@ async function confirmLinked(
   const problem = await renumberTogether(deps, viewer, linked);
   if (problem) return showAgain(request, viewed, { problem });
 
-  for (const id of [...linked.others, linked.own].map((correction) => correction.entry.id))
-    if (!(await finishCorrection(deps, viewer, id))) return seeOther(`${routes.earlierAward(id)}?said=more`);
+  for (const id of [...linked.others, linked.own].map((correction) => correction.entry.id)) {
+    const left = await finishCorrection(deps, viewer, id);
+    if (left) return seeOther(formatContinuationPath(id, left));
+  }
   return seeOther(routes.earlierAward(entry.id));
 }
 
@@ -204,7 +209,7 @@ async function mustBeConfirmed(deps: AnswerDeps, entry: EarlierAward): Promise<b
 
 function showAgain(
   { pageContext }: AnswerRequest,
-  { entry, scope, actions, lines, linked }: ViewedEntry,
+  { entry, scope, actions, lines, lastLine, linked }: ViewedEntry,
   feedback: Partial<Pick<EntryPageProps, "confirmation" | "form" | "problem" | "uploadStatus">>,
   status = 409,
 ): Promise<Reply> {
@@ -212,7 +217,7 @@ function showAgain(
   return htmlReply(
     pageContext,
     EntryPage,
-    { entry, unit: scope.unit, actions, lines, linked, form, ...feedback },
+    { entry, unit: scope.unit, actions, lines, lastLine, linked, form, ...feedback },
     status,
   );
 }

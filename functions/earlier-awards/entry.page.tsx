@@ -34,6 +34,8 @@ export type EntryPageProps = {
   readonly actions: readonly EntryAction[];
   /** The waiting entries of the same answer, or those that a correction of their whole paper has yet to reach. */
   readonly lines: readonly PaperLine[];
+  /** Set instead of `lines` while she continues such a correction, whose names she has compared. */
+  readonly lastLine?: number | undefined;
   /** Set if the viewer may correct the line of the paper that it was recorded from. */
   readonly correctionPath?: string | undefined;
   readonly formerNames?: readonly ListedFormerName[];
@@ -192,7 +194,7 @@ function Actions(props: EntryPageProps) {
   );
 }
 
-function Confirmation({ entry, lines, linked, confirmation }: EntryPageProps) {
+function Confirmation({ entry, lines, lastLine, linked, confirmation }: EntryPageProps) {
   const { language } = usePageContext();
   const messages = getEntryMessages(language, entry);
   const together = selectConfirmable(entry, lines);
@@ -201,6 +203,7 @@ function Confirmation({ entry, lines, linked, confirmation }: EntryPageProps) {
 
   return (
     <Form form={form}>
+      {lastLine !== undefined && <input type="hidden" name="reached" value={lastLine} />}
       {together.length > 1 && <LineList lines={together} />}
       <FormFields form={form} />
       {forOthers.length > 0 && <p>{messages.needAnother(forOthers.length)}</p>}

@@ -12,6 +12,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { findCorrectionPath } from "./correction/enter-correction.ts";
 import { loadFormerNames } from "./correction/former-names.ts";
 import { loadLinkedCorrections } from "./correction/linked-corrections.ts";
+import { findLastConfirmedLine } from "./correction/recorded-line.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
 import { EntryPage } from "./entry.page.tsx";
@@ -38,6 +39,7 @@ export async function showEntry(
   const uploadPath = `${path}?${uploadReturnQuery("evidence", entry.files)}`;
   const judge = await loadJudge(deps, viewer);
   const actions = listEntryActions(judge, scope, entry);
+  const lastLine = await findLastConfirmedLine(deps, entry, query);
 
   const isDraft = actions.includes("send");
   const uploadOwner = { ownerId: entry.id, files: entry.files, isOpen: isDraft };
@@ -49,7 +51,8 @@ export async function showEntry(
     actions,
     correctionPath: await findCorrectionPath(deps, judge, scope, entry),
     formerNames: await loadFormerNames(deps, entry, actions),
-    lines: await loadPaperLines(deps, judge, scope, entry),
+    lines: lastLine === undefined ? await loadPaperLines(deps, judge, scope, entry) : [],
+    lastLine,
     linked: actions.length > 0 ? await loadLinkedCorrections(deps, entry) : undefined,
     mayOpenList: findAllianceManagerSeat(viewer, scope.allianceId) !== undefined,
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",

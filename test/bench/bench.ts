@@ -11,6 +11,7 @@ import { measureRegistryImport } from "./lists.ts";
 import { measurePageReads } from "./pages-at-any-size.ts";
 import { measurePdfs } from "./papers.ts";
 import { measureProvinces } from "./provinces.ts";
+import { measureRenumbering } from "./renumbering.ts";
 import { measureSeason } from "./season.ts";
 import { measureStatesEngine } from "./states-engine.ts";
 import { isMissedCount, isWithinTarget, type Figure } from "./support/figure.ts";
@@ -26,6 +27,7 @@ const subjects = {
   burst: measureBurst,
   burstRestart: measureBurstWithRestart,
   papers: measurePdfs,
+  renumbering: measureRenumbering,
   uploads: measureUploadInspection,
   tables: measureTableReading,
   lists: measureRegistryImport,

@@ -97,7 +97,7 @@ const summariseReads = (answers: readonly Buffer[]): ReadMetrics => ({
 /**
  * A query reports its count. In other responses, each item contains its partition key exactly once.
  */
-const countItems = (answer: Buffer): number => {
+export const countItems = (answer: Buffer): number => {
   const text = answer.toString("latin1");
   // A count-only query returns no items.
   if (text.includes('"ScannedCount":') && !text.includes('"Items":')) return 0;

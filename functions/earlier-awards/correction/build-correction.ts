@@ -1,54 +1,17 @@
-import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
-import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { type AwardCode, grantedAs } from "#schemas/catalogue/awards.ts";
-import { isOpenEntry, isVoided, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { isOpenEntry, markIfExtra } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { NameOwner } from "#schemas/nominations/former-name.ts";
-import type { DecisionNumber, Id } from "#schemas/primitives.ts";
+import type { DecisionNumber } from "#schemas/primitives.ts";
 import { type CertificateWording, pickCertificateWording } from "#schemas/submissions/certificate-wording.ts";
-import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { type NumberAndDate, paperIfDifferent } from "#schemas/submissions/submission-reference.ts";
-import { loadUnitScope } from "../load-entries.ts";
 import { citeCorrectedPaper, isUncorrected } from "./correction.rules.ts";
+import { findHeldLine, type RecordedLine } from "./recorded-line.ts";
 
 type BuildDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
-
-export type RecordedLine = NonNullable<Awaited<ReturnType<typeof findRecordedLine>>>;
-
-/** Loads a line of a paper as it stands, with its entry and its corrections. Undefined until it is fully recorded. */
-export async function findRecordedLine(deps: BuildDeps, submissionId: Id, index: number) {
-  const [submission, answers] = await Promise.all([
-    deps.submissions.find(submissionId),
-    deps.submissions.listAnswers(submissionId),
-  ]);
-  const listed = submission?.entries[index];
-  const line = mapAnsweredLines(answers).get(index);
-  if (submission?.year === undefined || !listed?.nominee || line?.answer.state !== "recorded") return undefined;
-
-  const { nominee } = listed;
-  const [unit, entries] = await Promise.all([
-    deps.registry.findOrganisation(nominee.organisationId),
-    deps.earlierAwards.listByOrganisation(nominee.organisationId),
-  ]);
-  if (!unit) throw new NotFound(`Line ${index} of submission ${submissionId} names no unit of the registry`);
-
-  const old = entries.find(({ id }) => id === line.granted?.earlierAwardId);
-  const paper = old && !isVoided(old) ? {} : citeUngrantedLine(submission, line, answers);
-  return {
-    submission,
-    year: submission.year,
-    listed,
-    nominee,
-    line: { ...line, answer: { ...line.answer, ...paper } },
-    scope: await loadUnitScope(deps, unit),
-    entries,
-    old,
-    earlier: entries.filter(({ corrects }) => corrects?.submissionId === submissionId && corrects.line === index),
-  };
-}
 
 export type Change = NumberAndDate & {
   readonly name: string;
@@ -116,16 +79,16 @@ export async function buildCorrection(
 export async function extendCorrection(
   deps: BuildDeps,
   entry: EarlierAward,
-  { line: index }: { readonly line: number },
+  index: number,
 ): Promise<EarlierAward | undefined> {
   const { corrects, entered, sent } = entry;
-  const recorded = corrects && (await findRecordedLine(deps, corrects.submissionId, index));
-  if (!recorded?.old || isVoided(recorded.old) || recorded.earlier.some(isOpenEntry)) return undefined;
+  const recorded = corrects && (await findHeldLine(deps, corrects.submissionId, index));
+  if (!recorded || recorded.earlier.some(isOpenEntry)) return undefined;
   const { name, granted, answer } = recorded.line;
   if (!granted || !isUncorrected(answer, entry, recorded.submission)) return undefined;
 
   // The first line that is confirmed takes a decision's new number, so that none cites a number which it then fails to get.
-  const paper = { ...citeCorrectedPaper(entry, recorded.submission), renumbers: corrects?.renumbers };
+  const paper = { ...citeCorrectedPaper(entry, recorded.submission), renumbers: corrects.renumbers };
   const draft = await buildCorrection(deps, recorded, { name, award: granted.award, ...paper, entered });
   return { ...draft, state: "waiting", ...(sent && { sent }) };
 }

@@ -45,15 +45,14 @@ export async function prepareCorrection(
   if (!corrects || !answered || state !== "confirmed") return undefined;
 
   const { submissionId, line, award, before } = corrects;
-  const [submission, answers, old] = await Promise.all([
+  const [submission, old] = await Promise.all([
     deps.submissions.find(submissionId),
-    deps.submissions.listAnswers(submissionId),
     before.entryId === undefined ? undefined : deps.earlierAwards.find(before.entryId),
   ]);
   if (!submission) throw new NotFound(`Entry ${id} corrects submission ${submissionId}, which was not found`);
 
   const paper = buildNumberChange(submission, entry, { ...answered, as: actor });
-  const standing = mapAnsweredLines(answers).get(line)?.answer;
+  const standing = await findLastAnswer(deps, corrects, old);
   const { number, date } = citeLine(paper?.after ?? submission, entry);
 
   const answer: SubmissionAnswer = {
@@ -100,6 +99,16 @@ export async function prepareCorrection(
       paper,
     },
   };
+}
+
+/** An entry that stands names its line's last answer, which spares listing one answer for each corrected line. */
+async function findLastAnswer(
+  { submissions }: ConfirmDeps,
+  { submissionId, line }: NonNullable<EarlierAward["corrects"]>,
+  old: EarlierAward | undefined,
+): Promise<SubmissionAnswer | undefined> {
+  if (old?.source && !isVoided(old)) return submissions.findAnswer(submissionId, old.source.answerId);
+  return mapAnsweredLines(await submissions.listAnswers(submissionId)).get(line)?.answer;
 }
 
 async function loadLineFormerNames({ earlierAwards }: ConfirmDeps, entry: EarlierAward, old: EarlierAward | undefined) {

@@ -33,11 +33,12 @@ import type { PaperLine } from "../earlier-award.rules.ts";
 import { earlierAwardMessages } from "../earlier-awards.messages.ts";
 import { findRecordedDuplicate, loadUnitAccess } from "../load-entries.ts";
 import { describeLines, loadLinesCiting } from "../paper-lines.ts";
-import { buildCorrection, type Change, findRecordedLine, type RecordedLine } from "./build-correction.ts";
+import { buildCorrection, type Change } from "./build-correction.ts";
 import { correctionMessages } from "./correction.messages.ts";
 import { CorrectionPage } from "./correction.page.tsx";
 import { asksPaper, correctionForm, readCertificateWording, readCorrectedNumber } from "./correction.rules.ts";
 import { loadLinkedDecisions } from "./linked-corrections.ts";
+import { findRecordedLine, type RecordedLine } from "./recorded-line.ts";
 
 type CorrectionDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "registry" | "submissions">;
 type CorrectionRequest = SignedInRequest<{ unit: string }>;

@@ -8,7 +8,7 @@ import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirm
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Judge } from "#schemas/rules/registry/own-case.rules.ts";
-import { confirmOthersOfAnswer } from "../confirm-together.ts";
+import { confirmOthersOfAnswer, type Unfinished } from "../confirm-together.ts";
 import { findRecordedDuplicate, loadUnitScopes } from "../load-entries.ts";
 import { confirmation, recordMove, type RecordDeps } from "../record-move.ts";
 import { isPartlyConfirmed } from "./confirm-correction.ts";
@@ -21,28 +21,37 @@ export async function finishCorrectedPaper(deps: RecordDeps & FinishDeps, id: Id
   if (person) {
     const confirmer = await loadJudge(deps, { person });
     for (const entry of await deps.earlierAwards.listRenumberings(id)) {
-      while (!(await finishCorrection(deps, confirmer, entry.id)))
+      let left = await finishCorrection(deps, confirmer, entry.id);
+      while (left) {
         if (deps.clock.now() > deadline) throw new Error(`Correction ${entry.id} has lines left for the next sweep`);
+        left = await finishCorrection(deps, confirmer, entry.id, left.lastLine);
+      }
     }
   }
   await finishPaper(deps, id, deadline);
 }
 
 /**
- * Confirms the lines of a correction whose decision has its new number already. Returns false if some are left for
- * another call. A correction that its confirmer can no longer confirm stays somebody else's task.
+ * Confirms the lines of a correction whose decision has its new number already. Some may be left for another
+ * call. A correction that its confirmer can no longer confirm stays somebody else's task.
  */
-export function finishCorrection(deps: RecordDeps, viewer: Judge, entryId: Id): Promise<boolean> {
+export function finishCorrection(
+  deps: RecordDeps,
+  viewer: Judge,
+  entryId: Id,
+  resumedBelow?: number,
+): Promise<Unfinished | undefined> {
   return retryOnConflict(async () => {
     const entry = await deps.earlierAwards.find(entryId);
-    if (!entry || !(await isPartlyConfirmed(deps, entry))) return true;
+    if (!entry || !(await isPartlyConfirmed(deps, entry))) return undefined;
 
     const scope = (await loadUnitScopes(deps, [entry])).get(entry.organisationId);
     const seat = scope && findConfirmerSeat(viewer, scope, entry);
-    if (!seat || (await findRecordedDuplicate(deps, entry))) return true;
-    if (!(await confirmOthersOfAnswer(deps, viewer, entry))) return false;
+    if (!seat || (await findRecordedDuplicate(deps, entry))) return undefined;
+    const left = await confirmOthersOfAnswer(deps, viewer, entry, resumedBelow);
+    if (left) return left;
 
     await recordMove(deps, { entry, scope, viewer, seat }, confirmation);
-    return true;
+    return undefined;
   });
 }

@@ -8,6 +8,7 @@ import { submissionFixture } from "#test/functions/nominations/province-submissi
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
@@ -30,8 +31,8 @@ export function idOf({ status, headers }: Reply): string {
 }
 
 /** Kon Tum's office, in which Lan files papers and the desk is her second person. */
-export async function createProvinceWorld() {
-  const deps = await submissionFixture();
+export async function createProvinceWorld(intercept?: DatabaseInterceptor) {
+  const deps = await submissionFixture(intercept);
   let dossierCount = 0;
 
   /** Files a paper on one dossier for each name. The names must be in the paper's order. */
