@@ -208,9 +208,9 @@ it("keeps a withdrawn commendation in the register and the search, marked, until
   const [, id = ""] = await listEntryIds(paperId);
   await act("desk", id, "confirm");
   await act("lan", id, "withdraw");
-  expect(await readRegister()).toMatch(/Lê Bảy.*Đã rút/u);
+  expect(await readRegister()).toMatch(/Lê Bảy.*Đã hủy ghi nhận/u);
   const found = await search("Lê Bảy");
-  expect(found.text).toContain("Đã rút");
+  expect(found.text).toContain("Đã hủy ghi nhận");
   expect(found.links).toContainEqual(expect.objectContaining({ href: `/earlier-awards/${id}` }));
   expect((await readEntry("lan", id)).text).toContain(reason);
   expect((await readReport()).join("|")).not.toContain("Lê Bảy");
@@ -219,7 +219,7 @@ it("keeps a withdrawn commendation in the register and the search, marked, until
   const correctionId = headers!["location"]!.split("/").at(-1)!;
   await act("lan", correctionId, "send");
   await act("desk", correctionId, "confirm");
-  expect((await readRegister()).match(/Lê Bảy|Đã rút/gu)).toEqual(["Lê Bảy"]);
+  expect((await readRegister()).match(/Lê Bảy|Đã hủy ghi nhận/gu)).toEqual(["Lê Bảy"]);
 });
 
 it("restores a voided grant, and voids it again only for the correction's own withdrawal", async () => {
