@@ -11,6 +11,7 @@ import { formatShortCitation } from "#schemas/rules/decisions/decision-citation.
 import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { type NumberedDecision, printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { describeLineChange } from "../amend/amended-line.messages.ts";
+import { amendmentSubjects } from "./amendment-subjects.messages.ts";
 
 /** Messages for emails about a decision that amends or revokes another. */
 export const amendmentMessages = {
@@ -18,11 +19,6 @@ export const amendmentMessages = {
   act: "Nội dung",
   concerned: "Đối tượng",
   reason: "Lý do",
-  subjects: {
-    correct: (nominee: string) => `Đã đính chính quyết định khen thưởng: ${nominee}`,
-    change: (nominee: string) => `Đã sửa đổi quyết định khen thưởng: ${nominee}`,
-    revoke: (nominee: string) => `Đã thu hồi khen thưởng: ${nominee}`,
-  },
   body: {
     correct: (number: string) =>
       `Quyết định số ${number} đính chính nội dung ghi về đối tượng dưới đây. Khen thưởng vẫn còn hiệu lực; bản quyết định cũ được giữ nguyên và ghi rõ đã được đính chính.`,
@@ -60,7 +56,7 @@ export function awardAmendedMail(
 ): Mail {
   const { act, reason } = amends;
   const changes = amends.changes.filter(({ nominationId }) => nominationId === nomination.id);
-  const subject = amendmentMessages.subjects[act](printedNominee(nomination).name);
+  const subject = amendmentSubjects[act](printedNominee(nomination).name);
   const closing: MailBlock[] =
     act === "revoke"
       ? [

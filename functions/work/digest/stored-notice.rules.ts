@@ -1,4 +1,4 @@
-import { amendmentMessages } from "#functions/decisions/record/amendment.mails.ts";
+import { amendmentSubjects } from "#functions/decisions/record/amendment-subjects.messages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 
@@ -57,7 +57,7 @@ export const tellsOfLaterAct = (mail: Mail): boolean =>
   mail.kind === "award-lost" || mail.id.startsWith("amended-") || tellsOfRewording(mail);
 
 export const tellsOfRevocation = ({ kind, subject }: Mail): boolean =>
-  kind === "amended" && subject.startsWith(amendmentMessages.subjects.revoke(""));
+  kind === "amended" && subject.startsWith(amendmentSubjects.revoke(""));
 
 /** Whether a notice tells a unit how its award now reads. The first answer of a grantor has a result instead. */
 export const tellsOfRewording = (mail: Mail): boolean =>
