@@ -52,6 +52,8 @@ export const Pledge = CampaignYear.pick({ campaignId: true, year: true }).extend
   late: z.object({ reason: z.string(), by: z.string(), at: Instant }).optional(),
   /** The registered unit that its applicant turned out to be. The pledge then counts and is listed only there. */
   movedTo: Slug.optional(),
+  /** Its applicant was refused. It is neither counted nor listed, unless she applies again and is confirmed. */
+  isRefused: z.literal(true).optional(),
   version: NonNegativeInt,
 });
 export type Pledge = z.infer<typeof Pledge>;

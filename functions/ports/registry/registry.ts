@@ -3,6 +3,7 @@ import type { LegalChange } from "#schemas/law/legal-register.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
+import type { Pledge } from "#schemas/registry/pledge.ts";
 import type { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type {
   Campaign,
@@ -203,7 +204,10 @@ export type Registry = PledgeStore & {
    */
   readonly saveJoinRequest: (
     unit: Organisation,
-    related?: Pick<RegistryRows, "people" | "roles"> & { readonly mails?: readonly Mail[] },
+    related?: Pick<RegistryRows, "people" | "roles"> & {
+      readonly mails?: readonly Mail[];
+      readonly refusedPledges?: readonly Pledge[];
+    },
   ) => Promise<void>;
   /** A phone number grants no access, so it is changed without a log event or an approval. */
   readonly savePhone: (personId: string, phone: string) => Promise<void>;

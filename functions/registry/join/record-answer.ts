@@ -45,7 +45,8 @@ export async function refuseRequest(
   const answer = { given: "refused", reason, settled: true } as const;
   const answeredRequest = withAnswer(view, answer, manager, deps.clock.now());
   const mails = await buildOfficerMails(deps, answeredRequest);
-  await deps.registry.saveJoinRequest(answeredRequest.unit, { mails });
+  const refusedPledges = await loadAllPledges(deps, view.unit.id);
+  await deps.registry.saveJoinRequest(answeredRequest.unit, { mails, refusedPledges });
   await deps.mailer.sendQueued(...mails);
 }
 

@@ -10,8 +10,10 @@ import type { WorkTable } from "../work-table.ts";
 /** `before` is undefined for a new pledge. */
 type PledgeChange = { readonly before: Pledge | undefined; readonly after: Pledge };
 
+const isListed = ({ movedTo, isRefused }: Pledge): boolean => movedTo === undefined && !isRefused;
+
 const countOf = (pledge: Pledge | undefined, allianceId: string): number =>
-  Number(pledge?.allianceId === allianceId && pledge.signed !== undefined && pledge.movedTo === undefined);
+  Number(pledge?.allianceId === allianceId && pledge.signed !== undefined && isListed(pledge));
 
 /** Builds the writes of one year's pledges, and of their alliances' totals. */
 export function buildPledgeWrites(...changes: readonly [PledgeChange, ...PledgeChange[]]): TableWrite[] {
@@ -24,9 +26,13 @@ export function buildPledgeWrites(...changes: readonly [PledgeChange, ...PledgeC
   return [...changes.map((change) => buildPledgePut(change)), ...sums];
 }
 
+/** Builds the writes that take a refused applicant's pledge off its alliance's list. */
+export const buildRefusedPledgeWrites = (pledge: Pledge): TableWrite[] =>
+  buildPledgeWrites({ before: pledge, after: { ...pledge, isRefused: true } });
+
 function buildPledgePut({ before, after }: PledgeChange): TableWrite {
-  const { organisationId, allianceId, name, movedTo } = after;
-  const listKeys = movedTo === undefined && {
+  const { organisationId, allianceId, name } = after;
+  const listKeys = isListed(after) && {
     placePK: indexPartitions.placeOfPledges(after, allianceId),
     placeSK: `${toUnitSortKey(name)}#${organisationId}`,
   };
@@ -39,9 +45,10 @@ function buildPledgePut({ before, after }: PledgeChange): TableWrite {
 /** The applicant's row stays, because the functions that confirm her may delete nothing. */
 export async function movePledge(table: WorkTable, pledge: Pledge, unit: PledgingUnit): Promise<void> {
   if (pledge.movedTo !== undefined) return;
-  const moved = { ...pledge, ...unit };
+  const { isRefused, ...standing } = pledge;
+  const moved = { ...standing, ...unit };
   if (pledge.organisationId === unit.organisationId) {
-    const isUnchanged = pledge.name === unit.name && pledge.allianceId === unit.allianceId;
+    const isUnchanged = !isRefused && pledge.name === unit.name && pledge.allianceId === unit.allianceId;
     if (!isUnchanged) await table.write(buildPledgeWrites({ before: pledge, after: moved }));
     return;
   }

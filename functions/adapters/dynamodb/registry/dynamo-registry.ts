@@ -13,6 +13,7 @@ import { type ItemKey, keys } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import { buildSubmitCountCheck } from "../nominations/submit-counts.ts";
 import { createPledgeMethods } from "../pledges/dynamo-pledges.ts";
+import { buildRefusedPledgeWrites } from "../pledges/pledge-writes.ts";
 import { createPhoneSearch } from "../search/phone-index.ts";
 import { indexEditedUnits } from "../search/unit-lookups.ts";
 import { createUnitSearch } from "../search/unit-search.ts";
@@ -147,7 +148,7 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
     },
     ...createSeasonMethods(table),
     ...createJoinRequestMethods(table),
-    saveJoinRequest: async (unit, { mails = [], people = [], ...rows } = {}) => {
+    saveJoinRequest: async (unit, { mails = [], people = [], refusedPledges = [], ...rows } = {}) => {
       const at = clock.now();
       const predecessors = await findPredecessors(table, people);
       const applicants = people.map((person) => withPassedMailbox(person, predecessors, at));
@@ -155,6 +156,7 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
       await table.write([
         ...buildJoinRequestWrites(unit),
         ...buildEditedRowWrites({ ...rows, people: applicants }),
+        ...refusedPledges.flatMap((pledge) => buildRefusedPledgeWrites(pledge)),
         ...buildOutboxWrites(mails, at),
       ]);
     },

@@ -421,6 +421,25 @@ describe("a pledge that is signed while the request waits", () => {
     expect(await readProvince()).toEqual({ listed: [[id, "HTX Nam Yang Mới", "Ksor Mai"]], total: 1 });
   });
 
+  it("leaves the list with a refusal, and returns if she applies again and is confirmed", async () => {
+    const { id, name } = await applyAndSign({});
+    await submitByLink(unitTokens("lan")[0]!, { answer: "refused", reason: "Chưa là thành viên" });
+    expect(await readProvince()).toEqual({ listed: [], total: 0 });
+
+    await join({});
+    await submitByLink(unitTokens("lan").at(-1)!, { answer: "confirmed" });
+    expect(await readProvince()).toEqual({ listed: [[id, name, "Ksor Mai"]], total: 1 });
+  });
+
+  it("is taken off the list by the migration, if an earlier release refused her", async () => {
+    const { unit } = await join({});
+    await submitByLink(unitTokens("lan")[0]!, { answer: "refused", reason: "Chưa là thành viên" });
+    await sign(unit.id, unit.name, "Ksor Mai");
+
+    await moveApplicantPledges({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
+    expect(await readProvince()).toEqual({ listed: [], total: 0 });
+  });
+
   it("is moved once by the migration, if an earlier release left it behind", async () => {
     const { unit } = await join(poKo);
     await submitByLink(unitTokens("lan")[0]!, { answer: "confirmed" });

@@ -1,10 +1,10 @@
 import { Pledge } from "#schemas/registry/pledge.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { keys } from "../../keys.ts";
-import { movePledge } from "../../pledges/pledge-writes.ts";
+import { buildRefusedPledgeWrites, movePledge } from "../../pledges/pledge-writes.ts";
 import type { MigrationContext } from "../to-format-2.ts";
 
-/** Before format 21, a pledge stayed with an applicant who had been confirmed into a registered unit. */
+/** Before format 21, a pledge stayed with an applicant who had been confirmed into a registered unit, or refused. */
 export async function moveApplicantPledges({
   scanner,
   table,
@@ -15,11 +15,14 @@ export async function moveApplicantPledges({
       Organisation,
       [...ownerIds].map((id) => keys.organisation(id)),
     );
-    const registeredIds = new Map(owners.map(({ id, joining }) => [id, joining?.answer?.knownAs]));
+    const answers = new Map(owners.map(({ id, joining }) => [id, joining?.answer]));
 
     // One at a time, because two applicants may have joined the same unit.
     for (const pledge of pledges) {
-      const unitId = registeredIds.get(pledge.organisationId);
+      const answer = answers.get(pledge.organisationId);
+      if (answer?.given === "refused" && !pledge.isRefused) await table.write(buildRefusedPledgeWrites(pledge));
+
+      const unitId = answer?.knownAs;
       const unit = unitId === undefined ? undefined : await table.get(Organisation, keys.organisation(unitId));
       if (unit)
         await movePledge(table, pledge, { organisationId: unit.id, name: unit.name, allianceId: pledge.allianceId });
