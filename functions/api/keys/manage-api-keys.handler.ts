@@ -82,8 +82,13 @@ async function makeKey(
   const salt = request.form.get("salt") ?? deps.random.token();
   const secret = formatApiSecret(hasher(JSON.stringify(["api-key", request.cookies["session"], salt])), person.id);
   const id = hasher(secret);
+  const lifetimeSeconds = Number(days) * daySeconds;
+  const isSameKey = (made: ApiKey) =>
+    made.name === name &&
+    made.maySubmit === (maySubmit === true) &&
+    made.expires === addSeconds(made.createdAt, lifetimeSeconds);
   const answerRepeat = (made: ApiKey | undefined) =>
-    made?.name === name && now < addSeconds(made.createdAt, repeatSeconds) ? { name, secret } : "already-made";
+    made && isSameKey(made) && now < addSeconds(made.createdAt, repeatSeconds) ? { name, secret } : "already-made";
 
   const earlier = (await apiKeys.listByPerson(person.id)).find((made) => made.id === id);
   if (earlier) return answerRepeat(earlier);
@@ -97,7 +102,7 @@ async function makeKey(
     seats: seats.map(({ role, organisationId, from }) => ({ role, organisationId, from })),
     maySubmit: maySubmit === true,
     createdAt: now,
-    expires: addSeconds(now, Number(days) * daySeconds),
+    expires: addSeconds(now, lifetimeSeconds),
   };
   const mail = apiKeyMadeMail(person, key, deps.publicUrl);
   const outcome = await apiKeys.create(key, person, mail);

@@ -4,10 +4,8 @@ import { audiences } from "#functions/platform/pure/audiences.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { seeOther, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
-import { tryWrite } from "#functions/platform/try-write.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
-import type { Webhook } from "#schemas/messaging/webhook.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { webhookMessages } from "./webhooks.messages.ts";
@@ -29,12 +27,10 @@ type ManageWebhooksDeps = DepsFrom<typeof dependencies>;
 /** Handles the administrator's page for listing, adding, testing and removing webhooks. */
 export async function manageWebhooks(deps: ManageWebhooksDeps, request: SignedInRequest): Promise<Reply> {
   const { pageContext, viewer, method, form, query } = request;
-  const webhooks = await deps.webhooks.listActive();
   const noticeUrl = (notice: string) => `${routes.registryWebhooks()}?said=${notice}`;
-  if (method === "POST" && form.has("hook")) {
-    const chosen = webhooks.find(({ id }) => id === form.get("hook"));
-    return seeOther(noticeUrl(chosen ? await removeOrTestWebhook(deps, chosen, form) : "ended"));
-  }
+  if (method === "POST" && form.has("hook"))
+    return seeOther(noticeUrl(await retryOnConflict(() => removeOrTestWebhook(deps, form))));
+  const webhooks = await deps.webhooks.listActive();
   const notice = method === "GET" ? parseNotice(query.get("said")) : undefined;
   const failureReason = query.get("why") ?? "";
   return serveForm(request, {
@@ -82,9 +78,13 @@ const toWebhookSecret = (token: string) => `whsec_${token.replaceAll("-", "+").r
  * Removes or tests a webhook. Returns the value of the redirect's `said` parameter, followed by `&why=` after a failed
  * test.
  */
-async function removeOrTestWebhook(deps: ManageWebhooksDeps, webhook: Webhook, form: URLSearchParams): Promise<string> {
-  if (form.get("act") === "end")
-    return (await tryWrite(deps.webhooks.save({ ...webhook, ended: true }))) ? "ended" : "changed";
+async function removeOrTestWebhook(deps: ManageWebhooksDeps, form: URLSearchParams): Promise<string> {
+  const webhook = (await deps.webhooks.listActive()).find(({ id }) => id === form.get("hook"));
+  if (!webhook) return "ended";
+  if (form.get("act") === "end") {
+    await deps.webhooks.save({ ...webhook, ended: true });
+    return "ended";
+  }
   const at = deps.clock.now();
   const body = JSON.stringify({ type: "test", timestamp: at, data: {} });
   const failureReason = await deps.callWebhook(webhook, { id: deps.random.id("h"), at, body });
@@ -92,7 +92,7 @@ async function removeOrTestWebhook(deps: ManageWebhooksDeps, webhook: Webhook, f
 }
 
 const parseNotice = (value: string | null): WebhookNotice | undefined =>
-  (["added", "changed", "ended", "known", "not-taken", "taken"] as const).find((notice) => notice === value);
+  (["added", "ended", "known", "not-taken", "taken"] as const).find((notice) => notice === value);
 
 export const handler = page({
   name: "manage-webhooks",

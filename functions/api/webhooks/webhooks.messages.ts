@@ -49,7 +49,6 @@ export const webhookMessages = defineMessages({
       known: "Địa chỉ này đã có trong danh sách",
       added: "Đã thêm địa chỉ",
       ended: "Đã thôi báo cho địa chỉ đó",
-      changed: "Chưa có gì thay đổi: vừa có tin gửi đi, xin bấm lại",
       taken: "Địa chỉ đã nhận tin thử",
       "not-taken": (why: string) =>
         `Địa chỉ không nhận tin thử: ${why}. Xin hỏi người quản lý phần mềm nhận tin; các tin khác vẫn được giữ lại`,
@@ -93,7 +92,6 @@ export const webhookMessages = defineMessages({
       known: "This address is already on the list",
       added: "The address was added",
       ended: "The address was removed",
-      changed: "Nothing was changed because a notification was being sent. Please try again",
       taken: "The test was delivered",
       "not-taken": (why) =>
         `The test could not be delivered: ${why}. Contact the other system’s administrator. Other notifications are kept and will be retried`,

@@ -41,7 +41,7 @@ export function WebhooksPage({ webhooks, notice, failureReason = "", form }: Pro
       <FormProblems form={form} />
       {notice && (
         <Notice
-          kind={notice === "not-taken" || notice === "changed" ? "warning" : "done"}
+          kind={notice === "not-taken" ? "warning" : "done"}
           title={
             notice === "not-taken"
               ? messages.said[notice](formatFailureReason(failureReason, language))

@@ -65,6 +65,13 @@ describe("making an API key", () => {
     expect(await withoutWrites(deps, () => deps.makeKey("hoa", { salt: "s" }))).toBe("");
   });
 
+  it.each([{ days: "90" }, { maySubmit: "" }])("does not pass a key off as one with %o", async (change) => {
+    const deps = await programFixture();
+    await deps.makeKey("hoa", { salt: "s" });
+    const form = { name: "Kế toán", days: "30", maySubmit: "yes", salt: "s", ...change };
+    expect((await withoutWrites(deps, () => deps.askKeys("hoa", form))).status).toBe(409);
+  });
+
   it("needs the owner's passkey if she has one", async () => {
     const deps = await programFixture();
     const phone = anAuthenticator();

@@ -15,6 +15,7 @@ import { addSeconds, secondsBetween } from "#schemas/values/dates.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 import { aViewer, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { loseRace } from "#test/support/refusals.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
 
 type ReceivedCall = {
@@ -183,6 +184,14 @@ describe("webhooks", () => {
     const secrets = (await deps.webhooks.listActive()).map(({ secret }) => secret);
     expect(secrets).toHaveLength(1);
     expect(secrets).not.toContain(first!.secret);
+  });
+
+  it("are reported as removed to the loser of a double click", async () => {
+    await post({ url: receiver.url });
+    const [{ id } = { id: "" }] = await deps.webhooks.listActive();
+    const end = () => post({ hook: id, act: "end" });
+    const { headers } = await loseRace(deps, [deps.webhooks, "save"], end, end);
+    expect(headers).toEqual({ location: "/registry/hooks?said=ended" });
   });
 
   it("can be sent a test call, and report its failure", async () => {
