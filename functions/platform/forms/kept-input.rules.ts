@@ -30,13 +30,17 @@ export const fromCarriedFields = (form: URLSearchParams): KeptInput | undefined 
       }
     : undefined;
 
-const technicalName = /^(?:nonce|code|proof|challenge|shown|draftId|to|keptAction|.*seen|.*version)$/iu;
+const technicalName =
+  /^(?:nonce|code|proof|challenge|shown|draftId|to|n|q|end|documents|keptAction|.*seen|.*version)$/iu;
 
-/** Option values and ids are lower-case words, constants or long tokens. */
-const technicalValue = /^(?:[a-z][a-z\d-]*|[A-Z]+_[A-Z_]+|[\w.-]{32,}|\s*)$/u;
+/** Option values and ids are lower-case words, seats, constants or long tokens. */
+const technicalValue = /^(?:[a-z][a-z\d-]*(?:@[a-z\d-]+)?|[A-Z]+_[A-Z_]+|[\w.-]{32,}|\s*)$/u;
+
+export const isTypedText = (name: string, value: string): boolean =>
+  !technicalName.test(name) && !technicalValue.test(value);
 
 /** Picks the values of a submission that a person typed, to show them. */
 export const listTypedTexts = (form: URLSearchParams): readonly string[] =>
   [...(fromCarriedFields(form)?.fields ?? form)]
-    .filter(([name, value]) => !technicalName.test(name) && !technicalValue.test(value))
+    .filter(([name, value]) => isTypedText(name, value))
     .map(([, value]) => value);

@@ -1,5 +1,6 @@
 import { formMessages } from "../../forms/form.messages.ts";
 import type { FormState } from "../../forms/form.rules.ts";
+import { isTypedText } from "../../forms/kept-input.rules.ts";
 import { Layout, PageHead } from "../layout.tsx";
 import { SummaryList } from "../summary-list.tsx";
 import { usePageContext } from "../use-page-context.ts";
@@ -16,7 +17,7 @@ export function UnsavedInput({ form: { fields, input } }: Props) {
     // A field that the form no longer declares is told from a token by its spaces.
     const isTyped = control
       ? ["text", "prose", "date"].includes(control.kind) && text.trim() !== ""
-      : /\S\s+\S/u.test(text);
+      : isTypedText(name, text) && /\S\s+\S/u.test(text);
     const label = [control?.section, control?.label].filter(Boolean).join(" – ") || "–";
     return isTyped ? [{ label, value: <span class="as-typed">{text}</span> }] : [];
   });
