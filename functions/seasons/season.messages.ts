@@ -8,6 +8,7 @@ export const firstSeasonName = (year: number): string => `Thi đua thường xuy
 export const seasonMessages = defineMessages({
   vi: {
     title: "Mở đợt xét mới",
+    alreadyRemoved: "Đợt xét này đã được xóa sau khi ông/bà mở trang.",
     lead: (templateName: string) =>
       `Các ô đã điền theo đợt “${templateName}”, dời sang một năm. Xin xem lại rồi mở; trước khi bấm nút chưa có gì thay đổi.`,
     first:
@@ -84,6 +85,7 @@ export const seasonMessages = defineMessages({
   },
   en: {
     title: "Open a new season",
+    alreadyRemoved: "This season was removed after you opened the page.",
     lead: (templateName: string) =>
       `Prefilled from “${templateName}”, one year later. Check it, then open the season; nothing changes until you press the button.`,
     first:

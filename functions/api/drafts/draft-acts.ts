@@ -105,14 +105,13 @@ async function setTexts(deps: DraftDeps, viewer: Viewer, id: Id, form: URLSearch
 }
 
 async function dismissFile(deps: DraftDeps, viewer: Viewer, id: Id, fileId: Id): DraftOutcome {
-  const { nomination, seat } = await loadOwnDossier(deps, viewer, id);
+  const { seat } = await loadOwnDossier(deps, viewer, id);
   const file = (await deps.nominations.listFiles(id)).find((candidate) => candidate.id === fileId);
   if (file?.state !== "refused")
     return refuseField("dismiss", `The dossier has no refused file ${fileId}`, routes.nomination(id));
-  if (!file.removed && !isEditable(nomination)) return refuseLateEdit(id);
 
-  await editFile(deps, id, { form: new URLSearchParams({ remove: fileId }), seat });
-  return loadDraftResponse(deps, viewer, id);
+  const { isRecorded } = await editFile(deps, id, { form: new URLSearchParams({ remove: fileId }), seat });
+  return isRecorded || file.removed ? loadDraftResponse(deps, viewer, id) : refuseLateEdit(id);
 }
 
 export async function createUpload(

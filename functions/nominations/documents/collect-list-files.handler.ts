@@ -19,6 +19,7 @@ import { noteRemoval } from "../submit/timely-attempt.rules.ts";
 import { CollectFilesPage } from "./collect-files.page.tsx";
 import { filesMessages } from "./files.messages.ts";
 import { fileEditRedirectSuffix, listRemovedIds, parseFileEdit } from "./files.rules.ts";
+import { repeatsFileEdit } from "./pages/repeated-edit.rules.ts";
 import { discardUpload } from "./pending/pending-uploads.ts";
 import { prepareUploads } from "./prepare-uploads.ts";
 import { loadReturnedPapers, loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
@@ -58,11 +59,13 @@ export function collectListFiles(deps: ListFilesDeps, request: ListFilesRequest)
 
 async function editFiles(
   { clock, hasher, peopleLists }: ListFilesDeps,
-  { form }: ListFilesRequest,
+  { form, pageContext }: ListFilesRequest,
   list: PeopleList,
   files: readonly DossierFile[],
 ): Promise<Reply> {
   const edit = parseFileEdit(form, files, { hasher, at: clock.now() });
+  if (!edit && !repeatsFileEdit(form, files)) return notRecorded(pageContext, routes.peopleListFiles(list.id));
+
   const press = noteRemoval(list.press, listRemovedIds(form, edit));
   if (edit ?? press) await peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
 

@@ -6,19 +6,29 @@ import type { PersonRole } from "#schemas/registry/registry.ts";
 import { changeDraft } from "../dossier/change-draft.ts";
 import { noteRemoval } from "../submit/timely-attempt.rules.ts";
 import { listRemovedIds, parseFileEdit, toFileEvent } from "./files.rules.ts";
+import { repeatsFileEdit } from "./pages/repeated-edit.rules.ts";
 
-/** Edits a dossier's file, for the page and for the API. Returns the files as they were before. */
+type EditedFiles = {
+  /** As they were before the edit. */
+  readonly files: readonly DossierFile[];
+  /** Whether they now stand as the form asks. */
+  readonly isRecorded: boolean;
+};
+
+/** Edits a dossier's file, for the page and for the API. */
 export async function editFile(
   { nominations, clock, hasher }: Pick<Deps, "clock" | "hasher" | "nominations">,
   id: Id,
   { form, seat }: { readonly form: URLSearchParams; readonly seat: PersonRole },
-): Promise<readonly DossierFile[]> {
+): Promise<EditedFiles> {
   let files: readonly DossierFile[] = [];
+  let isRecorded = false;
   const at = clock.now();
-  await changeDraft({ nominations }, id, async (nomination) => {
+  const { outcome } = await changeDraft({ nominations }, id, async (nomination) => {
     files = await nominations.listFiles(id);
     const submitted = form.has("turn") ? await nominations.findDossier(id, nomination.dossierVersion) : undefined;
     const edit = parseFileEdit(form, files, { hasher, at, lacksTurns: submitted !== undefined && !submitted.turns });
+    isRecorded = edit !== undefined || repeatsFileEdit(form, files);
     const press = noteRemoval(nomination.press, listRemovedIds(form, edit));
     const after = { ...nomination, ...(press && { press }), updatedAt: at };
     if (!edit) return press && { after, events: [] };
@@ -28,5 +38,5 @@ export async function editFile(
     const event = kind === "file-accepted" ? toFileEvent(file) : { kind, facts };
     return { after, files: changed, events: [{ ...event, at, actor: actorFromSeat(seat) }] };
   });
-  return files;
+  return { files, isRecorded: outcome !== "not-editable" && isRecorded };
 }

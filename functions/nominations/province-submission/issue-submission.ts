@@ -25,6 +25,7 @@ import {
   uploadReturnQuery,
   type UploadStatus,
 } from "../documents/files.rules.ts";
+import { repeatsFileEdit } from "../documents/pages/repeated-edit.rules.ts";
 import { discardUpload, loadUploadStatus } from "../documents/pending/pending-uploads.ts";
 import { listUnconfirmedStateTexts } from "../letters/bases.rules.ts";
 import { startWriteBudget } from "./answers/apply-answer.ts";
@@ -120,7 +121,8 @@ async function editUploads(
 
   const editable = files.filter(({ slot }) => submission.state === "drawn" || slot === submissionSlots.answer);
   const edit = parseBasicEdit(form, editable);
-  if (!edit && parseBasicEdit(form, files)) return notRecorded(request.pageContext, pagePathname(request.pageContext));
+  if (!edit && !repeatsFileEdit(form, files))
+    return notRecorded(request.pageContext, pagePathname(request.pageContext));
   if (edit) await deps.submissions.save(submission, edit.changed);
   return reloadPage(request);
 }

@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { resolveCampaign } from "#functions/campaigns/choose-campaign.rules.ts";
 import type { FormState, ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
@@ -66,11 +67,17 @@ async function serveEditForms(deps: EditDeps, request: EditRequest): Promise<Rep
   const isRemoval = request.method === "POST" && request.form.get("action") === "remove";
   const access = await findSeasonAccess(deps, request);
   // A removed season still accepts its removal, because the form may be sent twice.
-  const isRefused = isRemoval ? access?.isDatesOnly : access?.season.removed;
+  const isRefused = isRemoval ? access?.isDatesOnly : request.method === "GET" && access?.season.removed;
   if (!access || isRefused) throw new NotFound("The season was not found among those that the viewer runs");
 
   const editable = await loadEditableSeason(deps, request, access);
-  return isRemoval ? serveRemoval(deps, request, editable) : serveCorrection(deps, request, editable);
+  if (isRemoval) return serveRemoval(deps, request, editable);
+  return access.season.removed ? refuseAsRemoved(request, editable) : serveCorrection(deps, request, editable);
+}
+
+function refuseAsRemoved({ pageContext, form }: EditRequest, { season, seat, definition }: EditableSeason) {
+  const why = seasonMessages[pageContext.language].alreadyRemoved;
+  return notRecorded(pageContext, savedPath(season, season, seat), { form: definition.parse(form), why });
 }
 
 async function findSeasonAccess(

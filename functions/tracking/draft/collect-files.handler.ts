@@ -50,11 +50,12 @@ export async function collectFiles(
 
 async function applyEdit(
   deps: Pick<Deps, "clock" | "hasher" | "nominations">,
-  { form, query }: SignedInRequest,
+  { form, pageContext, query }: SignedInRequest,
   { id }: Nomination,
   seat: PersonRole,
 ): Promise<Reply> {
-  const files = await editFile(deps, id, { form, seat });
+  const { files, isRecorded } = await editFile(deps, id, { form, seat });
+  if (!isRecorded) return notRecorded(pageContext, routes.nominationFiles(id));
   if (query.get("from") === "draft") return seeOther(routes.nomination(id));
   return seeOther(`${routes.nominationFiles(id)}${fileEditRedirectSuffix(form, files)}`);
 }

@@ -6,6 +6,7 @@ import {
   uploadReturnQuery,
 } from "#functions/nominations/documents/files.rules.ts";
 import { remainingSlotCapacity } from "#functions/nominations/documents/pages/limits.rules.ts";
+import { repeatsFileEdit } from "#functions/nominations/documents/pages/repeated-edit.rules.ts";
 import {
   discardUpload,
   loadUnrecordedUploads,
@@ -25,6 +26,7 @@ import {
   recordQuestionOrAnswer,
   type QuestionParticipant,
 } from "#functions/nominations/questions/record-question.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -55,8 +57,22 @@ export async function handleUnitAnswer(
   const files = await deps.nominations.listAnswerFiles(id, to);
   if (!isBasicEdit(form)) return saveAnswer(deps, request, nomination, speaker, { to, files });
 
-  await deps.nominations.changeAnswerFiles(id, to, (latest) => parseBasicEdit(form, latest)?.changed ?? []);
-  return seeOther(pagePathname(pageContext));
+  const path = pagePathname(pageContext);
+  return (await editAnswerFiles(deps, id, to, form)) ? seeOther(path) : notRecorded(pageContext, path);
+}
+
+/** Returns whether the files now stand as the form asks. Those of a sent answer stay as they are. */
+async function editAnswerFiles(deps: AnswerDeps, id: Nomination["id"], to: number, form: URLSearchParams) {
+  const asked = toCouncilRequests(await loadQuestions(deps, id)).find(({ number }) => number === to);
+  if (asked?.files.some((sent) => form.has("remove", sent.id))) return false;
+
+  let isRecorded = false;
+  await deps.nominations.changeAnswerFiles(id, to, (latest) => {
+    const edit = parseBasicEdit(form, latest);
+    isRecorded = edit !== undefined || repeatsFileEdit(form, latest);
+    return edit?.changed ?? [];
+  });
+  return isRecorded;
 }
 
 /** The number of the question that is being answered, and the files that were uploaded for it. */

@@ -7,6 +7,7 @@ import {
   parseBasicEdit,
   uploadReturnQuery,
 } from "#functions/nominations/documents/files.rules.ts";
+import { repeatsFileEdit } from "#functions/nominations/documents/pages/repeated-edit.rules.ts";
 import {
   discardUpload,
   loadUnrecordedUploads,
@@ -149,9 +150,8 @@ async function loadContext(deps: MeetingDeps, request: SignedInRequest<{ id: str
 async function editFiles(deps: MeetingDeps, { request, meeting, files }: Context): Promise<BlocMeeting | Reply> {
   await discardUpload(deps, meeting.id, request.form);
   const edit = parseBasicEdit(request.form, files);
-  if (!edit) return meeting;
-  if (meeting.state !== "draft") return notRecorded(request.pageContext, routes.meeting(meeting.id));
-  return deps.sessions.saveMeeting(meeting, { files: edit.changed });
+  if (edit && meeting.state === "draft") return deps.sessions.saveMeeting(meeting, { files: edit.changed });
+  return repeatsFileEdit(request.form, files) ? meeting : notRecorded(request.pageContext, routes.meeting(meeting.id));
 }
 
 /** Returns the record as saved, or the page that says why it was not. */

@@ -2,13 +2,16 @@ import * as providers from "#functions/adapters/providers.ts";
 import { changeSignedMinutes } from "#functions/nominations/documents/change-signed-minutes.ts";
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { parseBasicEdit, uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
+import { repeatsFileEdit } from "#functions/nominations/documents/pages/repeated-edit.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
+import type { Id } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { loadManagedSession } from "../session/find-session.ts";
 import { SignedMinutesPage } from "./signed-minutes.page.tsx";
@@ -37,8 +40,7 @@ export async function collectSignedMinutes(
   const ownerId = minutesUploadOwner(id);
   if (method === "POST") {
     await discardUpload(deps, ownerId, form);
-    await changeSignedMinutes(deps, id, (files) => parseBasicEdit(form, files)?.changed ?? []);
-    return seeOther(path);
+    return (await editMinutes(deps, id, form)) ? seeOther(path) : notRecorded(pageContext, path);
   }
 
   const files = await deps.sessions.listMeetingFiles(id);
@@ -55,6 +57,17 @@ export async function collectSignedMinutes(
     uploadStatus: await loadUploadStatus(deps, { pageContext, query }, { ownerId, files, isOpen: true }),
     uploadForm: await deps.files.createUploadForm(id, "minutes", returnTo),
   });
+}
+
+/** Returns whether the pages now stand as the form asks. */
+async function editMinutes(deps: DepsFrom<typeof dependencies>, id: Id, form: URLSearchParams): Promise<boolean> {
+  let isRecorded = false;
+  await changeSignedMinutes(deps, id, (files) => {
+    const edit = parseBasicEdit(form, files);
+    isRecorded = edit !== undefined || repeatsFileEdit(form, files);
+    return edit?.changed ?? [];
+  });
+  return isRecorded;
 }
 
 export const handler = page({

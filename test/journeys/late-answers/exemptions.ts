@@ -1,12 +1,10 @@
 /** The POST routes on which no answer can contradict a settled one, under the reason why. */
 export const exemptions: Readonly<Record<string, readonly string[]>> = {
-  "It changes no record: it looks something up, opens a page, or packs files that are already on record.": [
+  "It changes no record: it looks something up or opens a page.": [
     "/language",
     "/open",
     "/receipts",
-    "/review/{link}/submissions/{id}/bundle",
     "/sessions/{id}/ballot",
-    "/submissions/{id}/bundle",
     "/verify",
     "/verify/{number}/{year}",
   ],
@@ -29,6 +27,10 @@ export const exemptions: Readonly<Record<string, readonly string[]>> = {
     "/decisions",
     "/sessions/{id}/close",
   ],
+  "It is a button that packs what is on record. The next page shows the latest packing, and what that lacks.": [
+    "/review/{link}/submissions/{id}/bundle",
+    "/submissions/{id}/bundle",
+  ],
   "Another input makes another record or preview, or is refused beside its field.": [
     "/ballot/{link}/nominations/{id}/requests",
     "/nominations/lists/new",
@@ -37,7 +39,6 @@ export const exemptions: Readonly<Record<string, readonly string[]>> = {
     "/registry/organisations/{organisation}/people",
     "/registry/regulations/new",
     "/registry/sheet",
-    "/stand-in",
     "/units/{unit}/earlier-awards",
   ],
   "It adds or removes one item, and nothing that others do can keep an item that it reports as removed.": [
@@ -45,7 +46,6 @@ export const exemptions: Readonly<Record<string, readonly string[]>> = {
     "/passkeys",
     "/registry/hooks",
     "/registry/personal-data",
-    "/sessions/{id}/minutes",
   ],
   "A written opinion is secret, so a late reading is refused without being compared, even if it is a repeat.": [
     "/sessions/{id}/opinions/{person}",

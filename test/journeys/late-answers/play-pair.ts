@@ -93,6 +93,9 @@ export async function playPair(stage: Stage, { routes, prepare }: Pair): Promise
   expect(listChanges(host, records), "what the repeat changed").toEqual([]);
 }
 
+/** A record's id, a seat's key or a paper's, which means nothing to a user. */
+const keys = /\b[a-z]-[a-z\d]{16}\b|[a-z]@lien-minh|achievement-report/u;
+
 type Tab = Awaited<ReturnType<typeof openTab>>;
 
 async function openTab({ url }: SeasonHost, { as, path, before, fields: given, csv }: Answer) {
@@ -106,7 +109,9 @@ async function openTab({ url }: SeasonHost, { as, path, before, fields: given, c
   return {
     route: routeOf("POST", new URL(form.action).pathname)?.routeKey.replace("POST ", ""),
     /** No option or token has a space. */
-    typed: Object.values(fields).flatMap((value) => (typeof value === "string" && value.includes(" ") ? value : [])),
+    typed: Object.values(fields).flatMap((value) =>
+      typeof value === "string" && value.includes(" ") && !keys.test(value) ? value : [],
+    ),
     send: () =>
       csv === undefined
         ? browser.send(page, (one) => one === form, fields)
@@ -134,6 +139,7 @@ function expectRefusal(page: BrowserPage, { route, typed }: Tab, late: LateAnswe
   expect(page.text, `${route}: ${page.text.slice(0, 400)}`).toContain(says);
   const shown = [page.text, ...page.forms.flatMap(({ fields }) => [...fields.values()])].join("\n");
   for (const text of typed) expect(shown, `the text that ${route} gives back`).toContain(text);
+  expect(page.text.split(formMessages.vi.typed)[1] ?? "", `the text that ${route} gives back`).not.toMatch(keys);
 }
 
 /** A late POST may still send emails or drop an upload, and the host's timers keep their own positions. */

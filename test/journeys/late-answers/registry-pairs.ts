@@ -132,6 +132,24 @@ export const registryPairs: readonly Pair[] = [
     },
   },
   {
+    name: "a stand-in's new term is ended by the button of her former one, or gets other days",
+    routes: ["/stand-in"],
+    prepare: async ({ url }) => {
+      const page = { as: reviewer, path: "/stand-in" };
+      const standIn = { name: "Siu Làm Thay", email: "lamthay@gialai.example", from: "01/12/2022" };
+      const named = await submit(url, reviewer, page.path, { ...standIn, until: "05/12/2022" });
+      const end = readValue(named, "end");
+      await submit(url, reviewer, page.path, { end });
+      return {
+        first: { ...page, fields: { ...standIn, until: "09/12/2022" } },
+        late: [
+          { ...page, fields: () => ({ end }) },
+          { ...page, fields: { ...standIn, until: "07/12/2022" }, status: 422, says: "đã giữ vai trò đó" },
+        ],
+      };
+    },
+  },
+  {
     name: "alliances are merged for another reason",
     routes: ["/registry/mergers/new"],
     prepare: () => {
@@ -310,6 +328,16 @@ export const registryPairs: readonly Pair[] = [
         { name: "Đợt Một" },
         { name: "Đợt Hai" },
         bothVersions,
+      ),
+  },
+  {
+    name: "a removed season is corrected",
+    routes: ["/province/seasons/{season}"],
+    prepare: () =>
+      opposite(
+        { as: reviewer, path: "/province/seasons/lien-minh-htx-gia-lai-dot-thu" },
+        { action: "remove", consent: "yes" },
+        { name: "Đợt Ba" },
       ),
   },
   {

@@ -1,3 +1,4 @@
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { Forbidden, InvalidInput } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findOwnerSeat } from "#functions/platform/pure/permissions.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
@@ -21,7 +22,7 @@ type ReuseInput = { readonly slot: ReusableSlot; readonly lenderId: Id; readonly
 /** Copies the paper that a draft's page offered, if it is still on offer. */
 export async function reusePaper(
   deps: ReuseDeps,
-  { viewer, form }: Pick<SignedInRequest, "form" | "viewer">,
+  { viewer, form, pageContext }: Pick<SignedInRequest, "form" | "pageContext" | "viewer">,
   stored: Nomination,
 ): Promise<Reply> {
   const { id } = stored;
@@ -40,7 +41,7 @@ export async function reusePaper(
     return { after: { ...nomination, updatedAt: at }, files: copy.files, events };
   });
 
-  if (outcome === "not-editable") return seeOther(`${routes.nomination(id)}?said=sealed`);
+  if (outcome === "not-editable") return notRecorded(pageContext, routes.nomination(id));
   return showResult(routes.nominationFiles(id), input, outcome === "changed" || isRepeat);
 }
 

@@ -138,12 +138,11 @@ describe("a document of several pages", () => {
     expect((await ask("submit")).alerts.join()).toContain("2.png");
   });
 
-  it("moves a page once even if the form is resubmitted, and ignores invalid positions", async () => {
+  it("moves a page once even if the form is resubmitted, and refuses invalid positions", async () => {
     const { withPages, names, ask, nominations } = await setUpDossier();
     const [, , move = ""] = await withPages("1.png", "2.png", "3.png");
-    for (const to of ["2", "2", "0", "4", "1.5", "x"]) {
-      expect((await ask("files", { form: { move, to } })).status).toBe(303);
-    }
+    for (const to of ["2", "2"]) expect((await ask("files", { form: { move, to } })).status).toBe(303);
+    for (const to of ["0", "4", "1.5", "x"]) expect((await ask("files", { form: { move, to } })).status).toBe(409);
     expect(await names()).toEqual(["1.png", "3.png", "2.png"]);
     expect((await nominations.listEvents(id)).filter(({ kind }) => kind === "file-moved")).toHaveLength(1);
   });

@@ -211,6 +211,15 @@ describe("a council member's request", () => {
     expect((await ask("council-4")).text).toContain("ocop.pdf");
   });
 
+  it("says that a file of a sent answer was not removed", async () => {
+    await ask("council-2", text);
+    await upload("ocop.pdf");
+    const files = await deps.nominations.listAnswerFiles(id, 1);
+    await answer({ to: "1", "answer-1": "Xin gửi kèm." });
+    expect((await answer({ to: "1", remove: files[0]!.id })).status).toBe(409);
+    expect(await deps.nominations.listAnswerFiles(id, 1)).toEqual(files);
+  });
+
   it("is not answered while its attachments lack a file, until they are called complete", async () => {
     await ask("council-2", text);
     await upload("ocop.pdf");

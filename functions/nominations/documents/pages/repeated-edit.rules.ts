@@ -1,0 +1,33 @@
+import type { DossierFile } from "#schemas/files/dossier.ts";
+import { isSameFile } from "./batches.rules.ts";
+import { isHeld, pagesOf } from "./unfinished.rules.ts";
+
+/**
+ * Whether the files already stand as a form asks. Of the edits that change nothing, only these may succeed. Any other
+ * comes from a page that another answer has overtaken.
+ */
+export function repeatsFileEdit(form: URLSearchParams, files: readonly DossierFile[]): boolean {
+  const act = (["restore", "turn", "move", "remove", "finish"] as const).find((name) => form.has(name));
+  if (act === undefined) return true;
+
+  const file = files.find(({ id }) => id === form.get(act));
+  // An upload that is being checked has no record, and its removal drops it from the inbox.
+  if (file?.state !== "accepted") return act === "remove" && file?.removed !== false;
+
+  const pages = pagesOf(files, file.slot);
+  const isPage = pages.some(({ id }) => id === file.id);
+  // A page that is restored or sent again has a new record.
+  const isBack = pages.some((page) => isSameFile(page, file) && page.receivedAt >= file.receivedAt);
+  switch (act) {
+    case "restore":
+      return isBack;
+    case "turn":
+      return isPage && String(file.turned ?? 0) === form.get("to");
+    case "move":
+      return pages[Number(form.get("to")) - 1]?.id === file.id;
+    case "remove":
+      return file.removed && !isBack;
+    case "finish":
+      return form.get("keep") === "old" ? file.removed && isHeld(file) : isPage;
+  }
+}
