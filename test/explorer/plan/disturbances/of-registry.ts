@@ -76,13 +76,12 @@ export const ofRegistry: Disturbances = {
     2,
     ({ world, chooser, unitId, reviewer, day }) => {
       const busy = listWaiting(world).flatMap(({ kind, unitIds }) => (kind === "nomination" ? unitIds : []));
-      // Most can go wrong for a unit whose dossier is under way.
+      // Most can go wrong for a unit whose dossier is under way. Its form then asks for a tick, which the retry gives.
       const weigh = ({ id }: { id: string }) => (id === unitId ? 100 : 1) * (busy.includes(id) ? 20 : 1);
       const [ending, heir] = chooser.order("units", unitsOf(world, unitId), byId, weigh);
       const fields = {
         until: day(chooser.integer("until", -1, 0)),
         heir: [chooser.chance("dissolved", 0.3) ? "" : (heir?.name ?? "")],
-        despiteDossiers: ["yes"],
       };
       return ending && [send(reviewer, `/registry/organisations/${ending.id}`, fields)];
     },
