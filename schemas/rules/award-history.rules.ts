@@ -2,7 +2,7 @@ import { getAward, isAwardCode, isNationalAward } from "../catalogue/awards.ts";
 import { fairnessRules } from "../catalogue/reports/fairness-rules.ts";
 import type { Nomination } from "../nominations/nomination.ts";
 import type { Organisation, OrganisationKind, PastAward } from "../registry/registry.ts";
-import { normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
+import { isSameName, normalisePersonName, normaliseUnitForMatch } from "../values/normalise-text.ts";
 import type { Candidate } from "../votes/session.ts";
 import { bearsMark, isAnothersName, listAwardeeNames } from "./former-names.rules.ts";
 import { isSamePosition } from "./registry/namesakes.rules.ts";
@@ -23,9 +23,14 @@ export function selectNomineeHistory(
 
   const teams = listAwardeeNames(nominee, awards, names).map((name) => toTeamKey(name, names));
   const wordings = awards.flatMap(listCollectiveNames).filter((wording) => teams.includes(toTeamKey(wording, names)));
-  return selectCollectiveAwards(awards, wordings).filter((past) =>
-    listCollectiveNames(past).some((name) => wordings.includes(name)),
-  );
+  return selectCollectiveAwards(awards, wordings)
+    .filter((past) => listCollectiveNames(past).some((name) => wordings.includes(name)))
+    .filter((past) => !wasGivenToUnit(past, names));
+}
+
+/** Whether a correction took an award from a team. An old name without a team's word may be the unit's, mistyped. */
+function wasGivenToUnit({ nominee, correctedTo }: PastAward, unitNames: readonly string[]): boolean {
+  return correctedTo !== undefined && hasTeamWord(nominee, unitNames) && !isTeamName(correctedTo, unitNames);
 }
 
 /** Selects the nominee's own among entries that do not count, under every name that the unit's `awards` give her. */
@@ -92,9 +97,16 @@ export function selectNamesakeAwards(
   awards: readonly PastAward[],
 ): PastAward[] {
   if (kind !== "individual") return [];
-  const otherMarks = new Set(awards.map((past) => past.namesake).filter((mark) => !isSamePosition(mark, namesake)));
+
+  // Each outsider whom an alliance commends has a mark of her own, so only this name's marks are tried.
+  const marks = awards.filter((past) => hasBorneName(past, name)).map((past) => past.namesake);
+  const otherMarks = new Set([undefined, ...marks].filter((mark) => !isSamePosition(mark, namesake)));
   const named = [...otherMarks].flatMap((mark) => selectNomineeAwards({ kind, name, namesake: mark }, awards, []));
   return [...new Set(named)].filter((past) => !bearsMark(past, namesake, awards));
+}
+
+function hasBorneName({ nominee, correctedTo = nominee, formerNames = [] }: PastAward, name: string): boolean {
+  return isSameName(correctedTo, name) || formerNames.some((former) => isSameName(former.name, name));
 }
 
 export const cooperativeKinds: readonly OrganisationKind[] = ["cooperative", "cooperative-union", "credit-fund"];

@@ -1,6 +1,7 @@
 import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
 import {
   buildNameQuestion,
+  describeNewName,
   nameOwnerField,
   needsAnswer,
 } from "#functions/nominations/former-names/name-question.rules.ts";
@@ -36,12 +37,17 @@ export async function loadNameQuestions(
     const former = { ...nominee, name: getPresentName(original, awardee) };
     const unitAwards = units.get(nominee.organisationId) ?? { awards: [], names: [] };
     const question = buildNameQuestion(former, nominationId, unitAwards);
-    const isAsked = needsAnswer(question, newNames.get(nominationId) ?? former.name);
-    return isAsked ? [{ nominationId, question, fieldName: toFieldName(nominationId) }] : [];
+    const newName = newNames.get(nominationId) ?? former.name;
+    if (!needsAnswer(question, newName)) return [];
+
+    const note = describeNewName(buildNameQuestion({ ...nominee, name: newName }, nominationId, unitAwards), language);
+    return [{ nominationId, question, note, fieldName: toFieldName(nominationId) }];
   });
   const definition = defineForm(
     language,
-    Object.fromEntries(asked.map(({ fieldName, question }) => [fieldName, nameOwnerField(language, question)])),
+    Object.fromEntries(
+      asked.map(({ fieldName, question, note }) => [fieldName, nameOwnerField(language, question, note)]),
+    ),
   );
 
   const parse: NameQuestions["parse"] = (posted) => {

@@ -14,9 +14,11 @@ import {
 } from "./prize-deductions.rules.ts";
 import { findPrizeRecovery, type OtherTitle, type PrizeRecovery } from "./prize-recovery.rules.ts";
 import {
+  listUnitsWithOtherNames,
   mapOpenNames,
   mapTitleHistories,
   type OpenName,
+  selectRenamedAwards,
   selectYearTitles,
   type YearTitles,
 } from "./title-histories.rules.ts";
@@ -38,16 +40,20 @@ export async function loadDeductionsWithinBudget(
   return (await fitsPage(deps, decision)) ? loadPrizeDeductions(deps, decision) : undefined;
 }
 
-async function fitsPage({ decisions }: DeductionDeps, { awardees, year }: Decision): Promise<boolean> {
+async function fitsPage(deps: DeductionDeps, decision: Decision): Promise<boolean> {
+  const { awardees, year } = decision;
   const unitCount = listUnitIds(awardees).length;
   if (unitCount <= maxUnitHistories) return true;
   if (unitCount >= maxItemsPerPage) return false;
 
   const room = maxItemsPerPage - unitCount;
   const counts = await mapInBatches(listRivalTitles(awardees), (title) =>
-    decisions.countRowsOfAward(year, title, room),
+    deps.decisions.countRowsOfAward(year, title, room),
   );
-  return sum(counts.map((count) => count ?? Infinity)) <= room;
+  if (sum(counts.map((count) => count ?? Infinity)) > room) return false;
+
+  const titles = await loadTitleRows(deps, decision, awardees);
+  return listUnitsWithOtherNames(decision, awardees, titles).length <= maxUnitHistories;
 }
 
 function mayDeduct(decision: Decision): boolean {
@@ -131,7 +137,19 @@ export async function loadOpenNames(
   return mayDeduct(decision) ? mapOpenNames(decision, await loadYearTitles(deps, decision, awardees)) : new Map();
 }
 
+/** Loads the year's titles, and the other awards whose corrections may join their names. */
 async function loadYearTitles(
+  deps: DeductionDeps,
+  decision: Decision,
+  awardees: readonly Awardee[],
+): Promise<YearTitles> {
+  const titles = await loadTitleRows(deps, decision, awardees);
+  const unitIds = listUnitsWithOtherNames(decision, awardees, titles);
+  const awards = await mapInBatches(unitIds, (id) => deps.registry.listPastAwards(id));
+  return { ...titles, rows: [...titles.rows, ...selectRenamedAwards(awards.flat(), titles.rows)] };
+}
+
+async function loadTitleRows(
   deps: DeductionDeps,
   decision: Decision,
   awardees: readonly Awardee[],

@@ -1,4 +1,4 @@
-import type { Decision } from "#schemas/decision.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
@@ -10,6 +10,7 @@ import { isTitleOfOneYear } from "./prize-deductions.rules.ts";
 
 /** The titles of a decision's year in its awardees' units, with those units and their predecessors. */
 export type YearTitles = {
+  /** They may be followed by `selectRenamedAwards`. */
   readonly rows: readonly PastAward[];
   readonly units: ReadonlyMap<string, Organisation>;
 };
@@ -41,6 +42,30 @@ export function selectYearTitles(decision: Decision, stored: readonly PastAward[
     };
   });
   return [...others, ...own];
+}
+
+/**
+ * Lists the units, with their predecessors, in which another decision gives a title of the year under another name.
+ * Only there can the correction of any other award show that two titles are one awardee's.
+ */
+export function listUnitsWithOtherNames({ id }: Decision, awardees: readonly Awardee[], titles: YearTitles): string[] {
+  const rowsByUnit = Map.groupBy(titles.rows, ({ organisationId }) => organisationId);
+  const unitIds = awardees.flatMap(({ nominee }) => {
+    const lineage = organisationLineage(nominee.organisationId, titles.units);
+    const rows = lineage
+      .flatMap((unit) => rowsByUnit.get(unit.id) ?? [])
+      .filter(({ dossier }) => dossier?.kind === nominee.kind);
+    const names = new Set(rows.map((row) => row.correctedTo ?? row.nominee));
+    const hasOtherDecision = rows.some(({ dossier }) => dossier?.decisionId !== id);
+    return hasOtherDecision && names.size > 1 ? lineage.map((unit) => unit.id) : [];
+  });
+  return [...new Set(unitIds)];
+}
+
+/** Selects the awards that have had another name, and are not among the year's `titles`. They earn no deduction. */
+export function selectRenamedAwards(awards: readonly PastAward[], titles: readonly PastAward[]): PastAward[] {
+  const titleIds = new Set(titles.map(({ dossier }) => dossier?.id));
+  return awards.filter(({ formerNames, dossier }) => formerNames && !(dossier && titleIds.has(dossier.id)));
 }
 
 /** Gives each awardee's titles of the year, under all her names, by nomination id. */

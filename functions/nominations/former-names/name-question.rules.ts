@@ -53,12 +53,23 @@ export function nameOwnerFieldIfRenamed(
   );
 }
 
-function describeAwards({ name, awards }: NameQuestion, language: Language): string {
+/** A new name that has awards may be a second typo, which the answer "own" would join with a colleague's. */
+export function describeNewName(renamed: NameQuestion, language: Language): string | undefined {
+  if (renamed.awards.length === 0) return undefined;
+  return formerNameMessages[language].newNameAwards(renamed.name, formatAwards(renamed, language));
+}
+
+function describeAwards(question: NameQuestion, language: Language): string {
+  const messages = formerNameMessages[language];
+  return question.awards.length === 0 ? messages.noAwards : messages.awards(formatAwards(question, language));
+}
+
+function formatAwards({ name, awards }: NameQuestion, language: Language): string {
   const messages = formerNameMessages[language];
   const described = awards.map((past) => {
     const present = past.correctedTo ?? past.nominee;
     const details = [past.year, ...(present === name ? [] : [messages.nowNamed(present)])];
     return `${pastAwardTitle(past, language)} (${details.join(", ")})`;
   });
-  return described.length === 0 ? messages.noAwards : messages.awards(described.join("; "));
+  return described.join("; ");
 }

@@ -13,6 +13,7 @@ import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { endedDecisionDigest } from "#schemas/rules/decisions/decision-digest.rules.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
+import { sampleRegistry } from "#test/support/sample-registry.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { createTitlesWorld, type TitlesWorld } from "../standing/titles-world.ts";
 
@@ -39,8 +40,15 @@ it("asks whose the old name is, lists its other awards, and drafts nothing witho
 
   const { page } = await world.postRenaming(later, right, undefined, { action: "preview" });
   expect(page.text).toContain(`“${typo}” có phải tên của một người khác`);
-  expect(page.text).toContain("Khen thưởng khác của tên này: Lao động tiên tiến (2022).");
+  expect(page.text).toContain("Khen thưởng khác của tên cũ: Lao động tiên tiến (2022).");
   expect((await withoutWrites(world.deps, () => world.postRenaming(later, right))).page.status).toBe(422);
+});
+
+it("lists the awards of the new name too, which may be a colleague's", async () => {
+  await world.grant("WORKER_ADV", person(right));
+  const title = await world.grant("FIGHTER_BASE", person(typo));
+  const { page } = await world.postRenaming(title, right, undefined, { action: "preview" });
+  expect(page.text).toContain(`Tên mới “${right}” đã có khen thưởng: Lao động tiên tiến (2022).`);
 });
 
 it("does not take the same form with another answer for a repeat", async () => {
@@ -83,6 +91,26 @@ it("pays once if the other title bears the middle name of two amendments", async
   const later = await world.grant("FIGHTER_BASE", person(right));
   await world.rename(earlier, "Lê Văn Ấn", "own");
   expect(await world.readPrize(later)).toBe(deducted);
+});
+
+it.each([
+  ["short", 0],
+  ["long", 5],
+])("pays once on a %s list if only a certificate's amendment joins the two titles' names", async (_, unitCount) => {
+  await world.grant("WORKER_ADV", person(typo));
+  await world.rename(await world.grant("MERIT_CHAIR", person(typo)), right, "own");
+
+  const units = sampleRegistry.organisations.filter(({ id }) => id !== "htx-quy-anh").slice(0, unitCount);
+  const bystanders = units.map(({ id }) => ({ ...person(right), organisationId: id }));
+  const later = await world.grant("FIGHTER_BASE", person(right), ...bystanders);
+  expect(await world.readPrize(later)).toBe(deducted);
+});
+
+it("deducts nothing from a team for a title that was corrected to its unit's", async () => {
+  const team: Nominee = { kind: "collective", name: "Phòng Kế toán", organisationId: "htx-quy-anh" };
+  const unit = sampleRegistry.organisations.find(({ id }) => id === team.organisationId)!;
+  await world.rename(await world.grant("TEAM_ADV", team), unit.name);
+  expect(await world.readPrize(await world.grant("TEAM_EXCELLENT", team))).toBe(3_800_000);
 });
 
 it.each([

@@ -5,6 +5,7 @@ import { downloadAwardees } from "#functions/decisions/awardees/download-awardee
 import { loadPrizeDeductions } from "#functions/decisions/awardees/load-prize-deductions.ts";
 import { legalTermsOn } from "#functions/decisions/document/legal-terms.rules.ts";
 import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { Decision } from "#schemas/decision.ts";
 import type { Sheet, Workbook } from "#schemas/documents/workbook.ts";
@@ -12,6 +13,7 @@ import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { pageReadBudget } from "#test/support/read-budget.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { decisionPageFixture } from "../page-fixture.ts";
@@ -116,4 +118,22 @@ it("deducts in a long list without a request for each unit", async () => {
     expect([...(await loadPrizeDeductions(deps, decision))]).toMatchObject([[nominations[1]!.id, { dong: 760_000 }]]);
   });
   expect(requests).toBeLessThan(nominees.length);
+});
+
+it.each([5, 10])("keeps a page within its budget if colleagues hold titles in %i of its units", async (count) => {
+  const nominees = sampleRegistry.organisations.slice(0, 10).map(({ id }) => ({ ...hien, organisationId: id }));
+  const grantAll = async (award: AwardCode, listed: readonly Nominee[]) => {
+    const nominations = [];
+    for (const nominee of listed) nominations.push(await deps.nominate({ award, nominee }));
+    const legalTerms = legalTermsOn(award, "2026-11-10");
+    return deps.publish(await deps.decisions.save({ ...(await deps.draft(nominations)), award, legalTerms }));
+  };
+  const colleagues = nominees.slice(0, count).map((nominee) => ({ ...nominee, name: "Ka Thủy" }));
+  await grantAll("WORKER_ADV", colleagues);
+  const decision = await grantAll("FIGHTER_BASE", nominees);
+
+  const { requests } = await meter.measure(async () => {
+    await withRequestCache(() => showDecision(deps, request(decision)));
+  });
+  expect(requests).toBeLessThanOrEqual(pageReadBudget.requests);
 });

@@ -106,6 +106,7 @@ function listRules({ nominee, colleague }: Story, which: Which, getWorld: () => 
   };
 
   const common = [
+    aRule<World>("a repeated commendation", isCommendedAgain, whileHeld("earlier")),
     aRule<World>("a repeated proposal", isProposedAgain, whileHeld("later")),
     aRule<World>(
       "one title a year",
@@ -119,11 +120,9 @@ function listRules({ nominee, colleague }: Story, which: Which, getWorld: () => 
       always(true, false),
     ),
   ];
-  // A commendation list names no team, so it compares a collective by its unit.
   if (nominee.kind === "collective") return common;
   return [
     ...common,
-    aRule("a repeated commendation", isCommendedAgain, whileHeld("earlier")),
     aRule("one medal for life", isEligible("MEDAL_COOP", year), always(false, true)),
     aRule("three years of titles", isEligible("FIGHTER_SECTOR", year), always(true, false)),
   ];

@@ -1,7 +1,9 @@
 import { expect, it } from "vitest";
 import type { NameOwner } from "#schemas/nominations/former-name.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
+import { selectNamesakeAwards } from "#schemas/rules/award-history.rules.ts";
 import { isMarkedByTypo, listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
+import { countNormalisations } from "#test/support/count-normalisations.ts";
 
 const unit = "HTX Nam Yang";
 
@@ -58,4 +60,12 @@ it.each<[string, PastAward, PastAward[], boolean]>([
   ["keeps two namesakes apart who were both corrected", marked("another"), [renamed("An", "Ba", "another")], false],
 ])("%s", (_, past, others, isDropped) => {
   expect(isMarkedByTypo(past, [past, ...others])).toBe(isDropped);
+});
+
+it("finds namesakes in linear time in an alliance, whose every commended outsider has a mark", () => {
+  const [few = 0, many = 0] = [20, 200].map((length) => {
+    const awards = Array.from({ length }, (_, index) => unchanged(`Cán bộ xã ${index}`));
+    return countNormalisations(() => selectNamesakeAwards({ kind: "individual", name: "An" }, awards));
+  });
+  expect(many).toBeLessThanOrEqual(few * 11);
 });
