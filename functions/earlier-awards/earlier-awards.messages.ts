@@ -1,4 +1,4 @@
-import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
+import { renumberingMessages } from "#functions/nominations/dispatch/renumbering.messages.ts";
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 import { withCount } from "#schemas/values/plural.ts";
 

@@ -1,10 +1,10 @@
 import { registerMessages } from "#functions/campaigns/register/register.messages.ts";
 import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.messages.ts";
 import { oldRegisterMessages } from "#functions/earlier-awards/old-register/old-register.messages.ts";
+import { renumberingMessages } from "#functions/nominations/dispatch/renumbering.messages.ts";
 import { nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
 import { issuerCodeMessages } from "#functions/nominations/province-submission/issuer-code.messages.ts";
-import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
 import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
 import { scoreCorrectionMessages } from "#functions/nominations/scores/correction/score-correction.messages.ts";
 import { submitMessages } from "#functions/nominations/submit/submit.messages.ts";

@@ -1,10 +1,10 @@
+import { citeProvinceSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
 import { formatCurrentEnding, nominationMessages } from "#functions/nominations/dossier/nomination.messages.ts";
 import {
   formatAnswerCitation,
   formatSubmissionName,
   submissionFactMessages,
 } from "#functions/nominations/dossier/submission-facts.messages.ts";
-import { citeProvinceSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { Button, ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";

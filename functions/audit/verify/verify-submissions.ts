@@ -1,8 +1,6 @@
-import { checkFiledUploads } from "#functions/nominations/province-submission/check-uploads.ts";
-import {
-  buildSubmissionReference,
-  citeSubmission,
-} from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { checkFiledUploads } from "#functions/nominations/dispatch/check-uploads.ts";
+import { citeSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
+import { buildSubmissionReference } from "#functions/nominations/dispatch/submission-reference.rules.ts";
 import { judgeUploads } from "#functions/nominations/province-submission/signed-copy.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";

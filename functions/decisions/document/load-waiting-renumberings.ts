@@ -1,4 +1,4 @@
-import type { WaitingRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+import type { WaitingRenumbering } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Decision } from "#schemas/decision.ts";
 

@@ -1,9 +1,9 @@
-import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
+import { renumberingMessages } from "#functions/nominations/dispatch/renumbering.messages.ts";
 import {
   formatNameAs,
   renumberingPath,
   type WaitingRenumbering,
-} from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+} from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { getStandingNumber } from "#schemas/submissions/province-submission.ts";

@@ -1,6 +1,6 @@
+import type { WaitingRenumbering } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import { OpenNamesNotice } from "#functions/nominations/former-names/former-names.page.tsx";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
-import type { WaitingRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import type { Interruption } from "#functions/nominations/turn/interruption.rules.ts";
 import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";

@@ -1,5 +1,5 @@
-import { resolveLink, type DeadLinkReason, type LinkDeps } from "#functions/auth/resolve-link.ts";
-import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { type DeadLinkReason, type LinkDeps, resolveLink } from "#functions/auth/resolve-link.ts";
+import { listSubmissionCitations } from "#functions/nominations/dispatch/citations.rules.ts";
 import { NotFound, StaleWrite } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { findConflictingAwardees } from "#functions/who-may-act/signer-conflicts.ts";
@@ -8,8 +8,7 @@ import type { DecisionApproval } from "#schemas/decision-approval.ts";
 import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
-import type { SeatHolder } from "#schemas/registry/registry.ts";
-import type { Person } from "#schemas/registry/registry.ts";
+import type { Person, SeatHolder } from "#schemas/registry/registry.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";

@@ -1,4 +1,4 @@
-import { toRenumberingKey } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+import { toRenumberingKey } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import { derivePasskeyChallenge } from "#functions/platform/pure/challenge.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadLateRequests } from "#functions/votes/ballot/requests/late-requests.ts";

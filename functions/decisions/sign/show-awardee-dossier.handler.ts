@@ -2,6 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { showDeadLink } from "#functions/auth/dead-link.ts";
 import { resolveLink } from "#functions/auth/resolve-link.ts";
 import { loadDossierConcerns } from "#functions/nominations/concerns/load-concerns.ts";
+import { parseSubmissionFileName } from "#functions/nominations/dispatch/submission-files.rules.ts";
 import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { nameForDownload } from "#functions/nominations/documents/files.rules.ts";
 import {
@@ -10,7 +11,6 @@ import {
 } from "#functions/nominations/documents/redirect-to-submitted-file.ts";
 import { listStageResults } from "#functions/nominations/dossier/view/stage-results.rules.ts";
 import { loadAwardHistories, loadVoidedLines } from "#functions/nominations/eligibility/past-awards.ts";
-import { parseSubmissionFileName } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { extractRequests, findAddendumFile } from "#functions/nominations/questions/council-requests.rules.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";

@@ -1,7 +1,7 @@
 import { ConcernRoster } from "#functions/nominations/concerns/roster.page.tsx";
+import type { WaitingRenumbering } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import type { BaseSalary } from "#functions/nominations/prize/prize.rules.ts";
 import { UnconfirmedPrizeNotice } from "#functions/nominations/prize/unconfirmed-prize.page.tsx";
-import type { WaitingRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { UnconfirmedTextsNotice } from "#functions/platform/components/documents/unconfirmed-texts.tsx";
 import { ChoiceButton } from "#functions/platform/components/forms/button.tsx";
 import { CsrfField } from "#functions/platform/components/forms/field.tsx";

@@ -1,9 +1,9 @@
+import { citeLine, citeSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { checkEdit } from "#functions/nominations/lifecycle/edit.rules.ts";
 import { correctedAnswerMail } from "#functions/nominations/province-submission/answers/answer.mails.ts";
 import { startWriteBudget } from "#functions/nominations/province-submission/answers/apply-answer.ts";
-import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { finishRenumbering } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
 import { renumberUngrantedLines } from "#functions/nominations/province-submission/renumber/renumber-ungranted-lines.ts";
 import { applyRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";

@@ -1,5 +1,5 @@
+import { citeLine } from "#functions/nominations/dispatch/citations.rules.ts";
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
-import { citeLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { asksSwap } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";

@@ -1,14 +1,12 @@
+import { citeLine, citeSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
+import { renumberingMessages } from "#functions/nominations/dispatch/renumbering.messages.ts";
+import type { PaperNumber } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { formerNameMessages } from "#functions/nominations/former-names/former-names.messages.ts";
 import { buildNameQuestion, needsAnswer } from "#functions/nominations/former-names/name-question.rules.ts";
-import { citeLine, citeSubmission } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { findRenumberingObstacle } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
-import { renumberingMessages } from "#functions/nominations/province-submission/renumber/renumbering.messages.ts";
-import {
-  isNumberKept,
-  type PaperNumber,
-} from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
+import { isNumberKept } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { findSenderSeat, selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";

@@ -1,4 +1,4 @@
-import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { citeUngrantedLine } from "#functions/nominations/dispatch/citations.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";

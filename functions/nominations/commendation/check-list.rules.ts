@@ -8,7 +8,7 @@ import { isMeritTooLong, normaliseMerit } from "../achievement-report/merit.rule
 import { isDitto } from "../awardee-rows/ditto.rules.ts";
 import { markTitles } from "../awardee-rows/person-cell.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
-import type { Listed } from "../province-submission/draw/submission-document.rules.ts";
+import type { Listed } from "../province-submission/draw/printed-order.rules.ts";
 import type { DossierFinder } from "./list-dossiers.rules.ts";
 import { identifyListed, type KnownPerson } from "./list-namesakes.rules.ts";
 import { type ColumnProblem, type ListUnits, readNominee } from "./list-nominee.rules.ts";

@@ -6,8 +6,8 @@ import { findOwnerSeat, findWriterSeat } from "#functions/platform/pure/permissi
 import type { Reply } from "#functions/platform/reply.ts";
 import { fileReply } from "#functions/serving/http/file-reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { parseSubmissionFileName } from "../dispatch/submission-files.rules.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
-import { parseSubmissionFileName } from "../province-submission/province-submission.rules.ts";
 import { findAddendumFile } from "../questions/council-requests.rules.ts";
 import { currentFiles } from "./file-order.rules.ts";
 import { asRequested, nameForDownload } from "./files.rules.ts";

@@ -4,7 +4,8 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { type FileOpener, fileReply } from "#functions/serving/http/file-reply.ts";
 import type { AcceptedFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { SubmissionReference } from "#schemas/submissions/submission-reference.ts";
-import { hashSubmission, type SubmissionPart } from "../province-submission/province-submission.rules.ts";
+import type { SubmissionPart } from "../dispatch/submission-files.rules.ts";
+import { hashSubmission } from "../dispatch/submission-reference.rules.ts";
 import { hashDossier } from "../submit/dossier-version.rules.ts";
 import { nameForDownload } from "./files.rules.ts";
 

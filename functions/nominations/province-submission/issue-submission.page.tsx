@@ -20,11 +20,11 @@ import type { SignatureSummary } from "#schemas/submissions/submission-reference
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { ListedConcerns, type NomineeConcerns } from "../concerns/roster.page.tsx";
+import { type SubmissionPart, uploadsOfPart } from "../dispatch/submission-files.rules.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { signatureDoubtMessages } from "../dossier/signature-check.messages.ts";
 import { SignatureFacts } from "../dossier/view/dossier-parts.page.tsx";
 import { answerMessages } from "./answers/answers.messages.ts";
-import { type SubmissionPart, uploadsOfPart } from "./province-submission.rules.ts";
 import { SignedNumberFields } from "./signed-number.page.tsx";
 import type { IssueProblem, issueForm } from "./submission-forms.rules.ts";
 import { getIssueMessages, getSubmissionMessages } from "./submission.messages.ts";

@@ -18,6 +18,9 @@ import { isSignedOnDrawnFile, type SignatureSummary } from "#schemas/submissions
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import { loadConcerns } from "../concerns/load-concerns.ts";
+import { checkEarlierUploads } from "../dispatch/check-uploads.ts";
+import { pinUploads, type SubmissionPart, submissionSlots, uploadsOfPart } from "../dispatch/submission-files.rules.ts";
+import { getSubmissionCode } from "../dispatch/submission-number.rules.ts";
 import {
   hasUnsettledUploads,
   isBasicEdit,
@@ -30,20 +33,12 @@ import { discardUpload, loadUploadStatus } from "../documents/pending/pending-up
 import { listUnconfirmedStateTexts } from "../letters/bases.rules.ts";
 import { startWriteBudget } from "./answers/apply-answer.ts";
 import { followSubmission } from "./answers/follow-submission.ts";
-import { checkEarlierUploads } from "./check-uploads.ts";
 import { loadUnsignedBallots } from "./draw/load-bloc-rankings.ts";
 import { downloadWordPaper, printCertificates, redrawCertificates, type RedrawDeps } from "./draw/redraw-paper.ts";
 import { findConflict, type FinishDeps, finishIssue } from "./finish-issue.ts";
 import { DrawnSubmissionPage, type ListedNominee } from "./issue-submission.page.tsx";
 import { issuerCodeMessages } from "./issuer-code.messages.ts";
-import {
-  getSubmissionCode,
-  listEmployerIds,
-  pinUploads,
-  type SubmissionPart,
-  submissionSlots,
-  uploadsOfPart,
-} from "./province-submission.rules.ts";
+import { listEmployerIds } from "./paper-entries.rules.ts";
 import { loadOwnSubmission, type SenderRequest, type SubmissionWithFiles } from "./sender.ts";
 import { judgeUploads } from "./signed-copy.rules.ts";
 import { listSpoilingDossiers } from "./spoiled-paper.rules.ts";

@@ -7,8 +7,8 @@ import { maxSubmissionEntries, type ProvinceSubmission } from "#schemas/submissi
 import { canBeSubmitted, type UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
 import type { DrawDeps } from "./draw/draw-and-store.ts";
+import { getSubmissionKind } from "./paper-entries.rules.ts";
 import type { AwaitingGroup } from "./prepare-submission.page.tsx";
-import { getSubmissionKind } from "./province-submission.rules.ts";
 import { listOwnSubmissions, type SenderRequest } from "./sender.ts";
 
 /** The form for a list is offered for this many of a province's latest seasons. */

@@ -4,8 +4,8 @@ import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { DecisionNumber, Language } from "#schemas/primitives.ts";
 import { parseDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { findIssuerCode, getIssuerCode, isProvincialIssuerCode } from "#schemas/submissions/issuer-code.rules.ts";
+import { formatSubmissionNumber, getKindCode, getSubmissionCode } from "../dispatch/submission-number.rules.ts";
 import { issuerCodeMessages } from "./issuer-code.messages.ts";
-import { formatSubmissionNumber, getKindCode, getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 const maxNumber = 99_999;

@@ -5,15 +5,13 @@ import {
   type SigningDays,
   wasValidDuring,
 } from "#schemas/documents/signed-copy-facts.ts";
-import { type AcceptedFile, isWord } from "#schemas/files/dossier.ts";
+import { isWord } from "#schemas/files/dossier.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { listDistinctClaims, type SignatureSummary } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
+import type { CheckedUpload } from "../dispatch/submission-files.rules.ts";
 import { type IssueProblem, preventsIssue } from "./submission-forms.rules.ts";
-
-/** Every PDF must have its facts. */
-export type CheckedUpload = Pick<AcceptedFile, "copyFacts" | "type">;
 
 type CopyJudgement = {
   /** Why the uploads are not the drawn PDF with digital signatures. A scan has one too. */

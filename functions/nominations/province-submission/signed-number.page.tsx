@@ -3,7 +3,7 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { FormFields } from "#functions/platform/forms/form.page.tsx";
 import type { StateOf } from "#functions/platform/forms/form.rules.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
-import { uploadsOfPart } from "./province-submission.rules.ts";
+import { uploadsOfPart } from "../dispatch/submission-files.rules.ts";
 import type { issueForm } from "./submission-forms.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 import type { SubmissionProps } from "./submission.page.tsx";

@@ -9,10 +9,10 @@ import { isBlankPaper, maxSubmissionEntries, ProvinceSubmission } from "#schemas
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { findUnprintableTexts } from "#schemas/values/printable.ts";
+import { getSubmissionCode } from "../dispatch/submission-number.rules.ts";
 import { issuerCodeMessages } from "./issuer-code.messages.ts";
 import { issuerCodeField, paperNumberField, type TypedNumber } from "./paper-number.rules.ts";
 import { prizeFields } from "./prize-fields.rules.ts";
-import { getSubmissionCode } from "./province-submission.rules.ts";
 import { getSubmissionMessages, type SubmissionMessages } from "./submission.messages.ts";
 
 type Paper = Pick<ProvinceSubmission, "issuerCode" | "kind"> & {

@@ -5,9 +5,10 @@ import type { AwaitedAnswer } from "#schemas/submissions/submission-answer.ts";
 import { lacksSubmission } from "#schemas/submissions/unsubmitted.ts";
 import { deskSeat, type Obligation } from "#schemas/work/obligation.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
+import { formatSubmissionNumber } from "../dispatch/submission-number.rules.ts";
+import { renumberingPath } from "../dispatch/waiting-renumbering.rules.ts";
 import { aboutNomination, aboutStage, currentStageName } from "../dossier/dossier-work.rules.ts";
-import { formatSubmissionNumber } from "./province-submission.rules.ts";
-import { mayConfirmRenumbering, renumberingPath } from "./renumber/renumbering.rules.ts";
+import { mayConfirmRenumbering } from "./renumber/renumbering.rules.ts";
 
 /**
  * A missing submission stops nothing, so it has no deadline. The province is asked after its appraisal, and again

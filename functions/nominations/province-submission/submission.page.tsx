@@ -15,6 +15,8 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { labelLine } from "#schemas/rules/registry/namesakes.rules.ts";
 import { isBlankPaper, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
+import { citeSubmission } from "../dispatch/citations.rules.ts";
+import { submissionSlots, type UploadPart, uploadsOfPart } from "../dispatch/submission-files.rules.ts";
 import { filesMessages } from "../documents/files.messages.ts";
 import type { UploadStatus } from "../documents/files.rules.ts";
 import { maxFilesInSlot } from "../documents/pages/limits.rules.ts";
@@ -23,7 +25,6 @@ import { UnfinishedVersion } from "../documents/pending/unfinished.page.tsx";
 import { describeFileRefusal } from "../documents/refusals.messages.ts";
 import { offersControls } from "../documents/rows.rules.ts";
 import { formatSubmissionName } from "../dossier/submission-facts.messages.ts";
-import { citeSubmission, submissionSlots, type UploadPart, uploadsOfPart } from "./province-submission.rules.ts";
 import { getSubmissionMessages } from "./submission.messages.ts";
 
 export type SubmissionProps = {

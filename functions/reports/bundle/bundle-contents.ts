@@ -1,5 +1,6 @@
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { loadDrawnContent } from "#functions/nominations/province-submission/draw/load-drawn-content.ts";
+import { arrangeAsPrinted } from "#functions/nominations/province-submission/draw/printed-order.rules.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "#functions/platform/pure/files/file-name.ts";
@@ -9,7 +10,6 @@ import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ProvinceSubmission, SubmissionEntry, SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
-import { arrangeAsPrinted } from "./printed-order.rules.ts";
 import { buildScoreWorkbook, withLaterPoints } from "./score-workbook.rules.ts";
 
 export type ContentDeps = Pick<

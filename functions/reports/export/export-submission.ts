@@ -1,10 +1,7 @@
+import { citeLine, citeProvinceSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
 import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { formatSubmissionName } from "#functions/nominations/dossier/submission-facts.messages.ts";
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
-import {
-  citeLine,
-  citeProvinceSubmission,
-} from "#functions/nominations/province-submission/province-submission.rules.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";

@@ -1,4 +1,4 @@
-import { citeLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { citeLine } from "#functions/nominations/dispatch/citations.rules.ts";
 import type { AwardCode, NomineeKind } from "#schemas/catalogue/awards.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";

@@ -1,4 +1,4 @@
-import { citeUngrantedLine } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { citeUngrantedLine } from "#functions/nominations/dispatch/citations.rules.ts";
 import { type AwardCode, awardCodes, type NomineeKind } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, LocalDate } from "#schemas/primitives.ts";

@@ -1,4 +1,4 @@
-import { getSubmissionKind } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { getSubmissionKind } from "#functions/nominations/province-submission/paper-entries.rules.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { councilDayMessages } from "#functions/votes/session/early/council-day.messages.ts";
 import { describeIntake } from "#functions/votes/session/early/early-vote.messages.ts";

@@ -1,6 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { findSignedPledge } from "#functions/campaigns/find-pledge.ts";
 import { loadDossierConcerns } from "#functions/nominations/concerns/load-concerns.ts";
+import { parseSubmissionFileName } from "#functions/nominations/dispatch/submission-files.rules.ts";
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { nameForDownload } from "#functions/nominations/documents/files.rules.ts";
 import {
@@ -11,7 +12,6 @@ import { extractAnsweredObjections } from "#functions/nominations/dossier/object
 import { loadResubmission } from "#functions/nominations/dossier/view/load-resubmission.ts";
 import { listStageResults } from "#functions/nominations/dossier/view/stage-results.rules.ts";
 import { loadCandidateAwards } from "#functions/nominations/eligibility/past-awards.ts";
-import { parseSubmissionFileName } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { extractRequests, findAddendumFile } from "#functions/nominations/questions/council-requests.rules.ts";
 import { extractConsultations } from "#functions/nominations/questions/offices.rules.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";

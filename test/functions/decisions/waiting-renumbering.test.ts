@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished } from "vitest";
 import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
-import { buildSubmissionReference } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { buildSubmissionReference } from "#functions/nominations/dispatch/submission-reference.rules.ts";
 import { Account } from "#schemas/registry/registry.ts";
 import { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";

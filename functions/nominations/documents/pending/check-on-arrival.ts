@@ -3,8 +3,8 @@ import type { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
 import type { UploadTarget } from "#schemas/files/upload-key.ts";
 import type { SubmissionFile } from "#schemas/submissions/province-submission.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
-import { checkAgainstDrawn } from "../../province-submission/check-uploads.ts";
-import { submissionSlots } from "../../province-submission/province-submission.rules.ts";
+import { checkAgainstDrawn } from "../../dispatch/check-uploads.ts";
+import { submissionSlots } from "../../dispatch/submission-files.rules.ts";
 import type { PdfCheck } from "../inspect-upload.ts";
 
 /** Which of this system's own PDFs a kind of paper can be. */

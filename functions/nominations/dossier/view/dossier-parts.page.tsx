@@ -11,12 +11,9 @@ import { listDistinctClaims, type SignatureSummary } from "#schemas/submissions/
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { describeMessages, formatDoubt } from "../../achievement-report/describe.messages.ts";
 import type { Doubt } from "../../achievement-report/doubts.rules.ts";
+import { citeProvinceSubmission } from "../../dispatch/citations.rules.ts";
+import { submissionFileName, type SubmissionPart } from "../../dispatch/submission-files.rules.ts";
 import { reportMessages } from "../../letters/report.messages.ts";
-import {
-  citeProvinceSubmission,
-  submissionFileName,
-  type SubmissionPart,
-} from "../../province-submission/province-submission.rules.ts";
 import { pendingReviewMessages } from "../../stages/waiting.messages.ts";
 import { dossierMessages } from "../dossier.messages.ts";
 import { signatureDoubtMessages } from "../signature-check.messages.ts";

@@ -14,14 +14,11 @@ import { isAboutHistory } from "#schemas/rules/concerns.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { writingMessages, writtenByRows } from "../../achievement-report/writing.messages.ts";
 import { ConcernNotice } from "../../concerns/concerns.page.tsx";
+import { citeProvinceSubmission } from "../../dispatch/citations.rules.ts";
+import { submissionFileName, type SubmissionPart } from "../../dispatch/submission-files.rules.ts";
 import { isWholeScan, nameScannedPapers } from "../../documents/whole-scan.rules.ts";
 import { type RecordedAward, summariseDeclaredAwards, withoutLines } from "../../eligibility/declared-awards.rules.ts";
 import { formatAwardHistory } from "../../eligibility/past-awards.rules.ts";
-import {
-  citeProvinceSubmission,
-  submissionFileName,
-  type SubmissionPart,
-} from "../../province-submission/province-submission.rules.ts";
 import { reviewMessages } from "../../review/review.messages.ts";
 import { getScaleMessages, scoreMessages } from "../../scores/scores.messages.ts";
 import { formatPoints, sumScoreColumn } from "../../scores/scores.rules.ts";

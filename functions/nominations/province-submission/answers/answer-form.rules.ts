@@ -13,7 +13,7 @@ import {
 } from "#schemas/submissions/province-submission.ts";
 import type { NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
-import { getSubmissionKind } from "../province-submission.rules.ts";
+import { getSubmissionKind } from "../paper-entries.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 
 /** Names an entry in forms. */

@@ -21,7 +21,7 @@ import {
 } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
-import { citeLine } from "../province-submission.rules.ts";
+import { citeLine } from "../../dispatch/citations.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 
 type Props = {

@@ -11,6 +11,7 @@ import { wordProvincialLine } from "#schemas/rules/wording/provincial-line.rules
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { lowerFirst, upperFirst } from "#schemas/values/letter-case.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
+import { getPrintedNumberAndDate, getSubmissionCode } from "../../dispatch/submission-number.rules.ts";
 import { stateLegalBases } from "../../letters/bases.rules.ts";
 import {
   inscribeYear,
@@ -20,7 +21,6 @@ import {
 } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatMerits } from "../../letters/grant.rules.ts";
 import { formatPrizeArticles } from "../../prize/prize-article.rules.ts";
-import { getPrintedNumberAndDate, getSubmissionCode } from "../province-submission.rules.ts";
 import { buildLetterhead, buildRow, formatIssuerName, type SubmissionFacts } from "./submission-document.rules.ts";
 
 /** Longer lists of awardees go into an appendix. */

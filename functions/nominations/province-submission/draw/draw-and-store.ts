@@ -2,22 +2,22 @@ import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { buildLegalRegister } from "#schemas/law/legal-register.rules.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
-import { wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
-import { capitaliseName } from "#schemas/rules/wording/nominee-wording.rules.ts";
+import { capitaliseName, wordNominee } from "#schemas/rules/wording/nominee-wording.rules.ts";
 import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
 import type { PrizeAmounts, ProvinceSubmission, SubmissionEntry } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { withoutAcademicTitles } from "#schemas/values/academic-titles.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { findUnprintableTexts, type UnprintableText } from "#schemas/values/printable.ts";
+import { citeSubmission } from "../../dispatch/citations.rules.ts";
 import { pickPrizes } from "../prize-fields.rules.ts";
-import { citeSubmission } from "../province-submission.rules.ts";
 import { buildCommendationDocuments } from "./commendation-document.rules.ts";
 import { listBallots, loadBlocRankings } from "./load-bloc-rankings.ts";
 import { loadStandingPapers } from "./load-standing-papers.ts";
+import { type Listed, sortAsPrinted } from "./printed-order.rules.ts";
 import { markRepeatedNames } from "./repeated-names.rules.ts";
 import { storePaperFile, storePaperPdf } from "./store-paper-files.ts";
-import { buildSubmissionDocument, formatIssuerName, type Listed, sortAsPrinted } from "./submission-document.rules.ts";
+import { buildSubmissionDocument, formatIssuerName } from "./submission-document.rules.ts";
 
 export type DrawDeps = Pick<
   Deps,

@@ -7,7 +7,7 @@ import { sessionEndTime } from "#schemas/rules/votes/rounds.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
-import type { BlocRanking } from "./submission-document.rules.ts";
+import type { BlocRanking } from "./printed-order.rules.ts";
 
 type RankingDeps = Pick<Deps, "nominations" | "registry" | "sessions">;
 

@@ -7,7 +7,7 @@ import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { listCertifiedLines, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
-import { formatSubmissionNumber } from "../province-submission.rules.ts";
+import { formatSubmissionNumber } from "../../dispatch/submission-number.rules.ts";
 import { numberCertificates, renameHolder, wordCorrectedPost } from "./commendation-document.rules.ts";
 import { loadDrawnContent } from "./load-drawn-content.ts";
 import { blankLabel, storePaperPdf } from "./store-paper-files.ts";

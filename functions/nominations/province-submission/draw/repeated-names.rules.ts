@@ -5,7 +5,7 @@ import {
   type SubmissionEntry,
 } from "#schemas/submissions/province-submission.ts";
 import { normalisePersonName, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
-import { citeSubmission } from "../province-submission.rules.ts";
+import { citeSubmission } from "../../dispatch/citations.rules.ts";
 
 /** A paper's lines as they stand. They are kept beside it, so that nothing can save them in place of its own. */
 export type StandingPaper = { readonly paper: ProvinceSubmission; readonly lines: readonly SubmissionEntry[] };

@@ -1,11 +1,9 @@
-import { type AwardCode, getAward, isStateAward, isPaperAward } from "#schemas/catalogue/awards.ts";
+import { type AwardCode, getAward, isPaperAward, isStateAward } from "#schemas/catalogue/awards.ts";
 import { paperCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import { awardGrantors } from "#schemas/catalogue/grantors.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { SubmissionDocument } from "#schemas/documents/submission-document.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
-import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Organisation, Season } from "#schemas/registry/registry.ts";
 import { formatDocumentDate } from "#schemas/rules/paper-wording.rules.ts";
 import { wordMerit } from "#schemas/rules/wording/merit-wording.rules.ts";
@@ -15,31 +13,19 @@ import type { PrizeAmounts, ProvinceSubmission } from "#schemas/submissions/prov
 import type { SubmissionCitation } from "#schemas/submissions/submission-reference.ts";
 import { formatOfficialDate, formatShortDate } from "#schemas/values/dates.ts";
 import { upperFirst } from "#schemas/values/letter-case.ts";
-import { compareNominees, compareUnitNames } from "#schemas/values/name-order.ts";
+import { compareUnitNames } from "#schemas/values/name-order.ts";
 import { formatLocality } from "#schemas/values/province-name.ts";
 import { normaliseMerit } from "../../achievement-report/merit.rules.ts";
+import {
+  formatSubmissionNumber,
+  getPrintedNumberAndDate,
+  getSubmissionCode,
+} from "../../dispatch/submission-number.rules.ts";
 import { formatSubmissionCitation, standardLegalBases, stateLegalBases } from "../../letters/bases.rules.ts";
 import { addressHolder } from "../../letters/certificate.rules.ts";
 import { formatAwardeeCount, formatAwardeeKinds, formatGrantPhrase, formatMerits } from "../../letters/grant.rules.ts";
 import { letterMessages } from "../../letters/letter.messages.ts";
-import { formatSubmissionNumber, getPrintedNumberAndDate, getSubmissionCode } from "../province-submission.rules.ts";
-
-/** A nominee's place in its bloc, and the minutes that record it. */
-export type BlocRanking = {
-  /** The session or meeting. */
-  readonly voteId: Id;
-  readonly bloc: string;
-  readonly date: LocalDate;
-  readonly rank: number;
-  /** The rank in the minutes, if a later withdrawal has changed it. */
-  readonly minutedRank?: number | undefined;
-};
-
-/** `award` is the one that is proposed. */
-export type Listed = Pick<Nomination, "award" | "merit" | "nominee"> & {
-  readonly ranking?: BlocRanking | undefined;
-  readonly isOutsider?: true;
-};
+import { type Listed, sortAsPrinted } from "./printed-order.rules.ts";
 
 type Alliance = Pick<Organisation, "name" | "province"> & { readonly id?: string };
 
@@ -162,23 +148,6 @@ export function buildSubmissionDocument(facts: SubmissionFacts): SubmissionDocum
     },
   };
 }
-
-/**
- * Sorts nominees as a submission's list prints them, one section for each award. The best rank opens the first section,
- * so that a bloc's flag precedes its certificates.
- */
-export function sortAsPrinted<Nominee extends Listed>(nominations: readonly Nominee[]): Nominee[] {
-  const bestFirst = nominations.toSorted((a, b) => rankOf(a) - rankOf(b));
-  return [...Map.groupBy(bestFirst, ({ award }) => award).values()].flatMap((section) => section.toSorted(compareRows));
-}
-
-const rankOf = ({ ranking }: Listed): number => ranking?.rank ?? Number.MAX_SAFE_INTEGER;
-
-/** Ranked units come first, bloc by bloc. */
-const compareRows = (a: Listed, b: Listed): number =>
-  (a.ranking && b.ranking ? compareUnitNames(a.ranking.bloc, b.ranking.bloc) : 0) ||
-  rankOf(a) - rankOf(b) ||
-  compareNominees(a.nominee, b.nominee);
 
 /** Leading a bloc is the condition for a flag, and its minutes belong to the dossier (Law of 2022, Articles 26 and 84). */
 const citeBlocMinutes = (nominations: readonly Listed[]): string[] => [

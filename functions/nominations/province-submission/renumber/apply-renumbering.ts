@@ -5,9 +5,9 @@ import type { Id, Instant } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { citeAnswer } from "#schemas/submissions/submission-answer.ts";
 import { isSignedOnDrawnFile } from "#schemas/submissions/submission-reference.ts";
+import { citeSubmission } from "../../dispatch/citations.rules.ts";
+import type { PaperNumber } from "../../dispatch/waiting-renumbering.rules.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
-import { citeSubmission } from "../province-submission.rules.ts";
-import type { PaperNumber } from "./renumbering.rules.ts";
 
 export type RenumberingObstacle = "afterAnswer" | "printed" | "printedCode";
 

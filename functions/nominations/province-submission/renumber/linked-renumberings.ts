@@ -1,7 +1,8 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import type { LinkedRenumberings, PaperNumber, WaitingRenumbering } from "./renumbering.rules.ts";
+import type { PaperNumber, WaitingRenumbering } from "../../dispatch/waiting-renumbering.rules.ts";
+import type { LinkedRenumberings } from "./renumbering.rules.ts";
 
 /** They are confirmed in one transaction, in which each paper takes up to eight of the hundred rows. */
 const maxLinked = 10;

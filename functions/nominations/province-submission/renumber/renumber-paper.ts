@@ -18,12 +18,13 @@ import {
 import { isSamePaper } from "#schemas/submissions/submission-reference.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
+import { citeAsFiled, citeSubmission } from "../../dispatch/citations.rules.ts";
+import { renumberingMessages } from "../../dispatch/renumbering.messages.ts";
+import { toRenumberingKey } from "../../dispatch/waiting-renumbering.rules.ts";
 import { startWriteBudget } from "../answers/apply-answer.ts";
-import { citeAsFiled, citeSubmission } from "../province-submission.rules.ts";
 import { findSenderSeat, selectSenderSeats, type SenderRequest, type SenderSeat } from "../sender.ts";
 import { finishRenumbering } from "./apply-renumbering.ts";
 import { findConfirmationProblem, findProposalProblem, loadLinkedSubmissions, saveSteps } from "./renumbering-steps.ts";
-import { renumberingMessages } from "./renumbering.messages.ts";
 import { RenumberingPage, type RenumberingPageProps } from "./renumbering.page.tsx";
 import {
   applyRenumbering,
@@ -32,7 +33,6 @@ import {
   type LinkedRenumberings,
   mayConfirmRenumbering,
   proposalForm,
-  toRenumberingKey,
 } from "./renumbering.rules.ts";
 
 type RenumberDeps = Pick<

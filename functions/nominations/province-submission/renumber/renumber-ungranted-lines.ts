@@ -7,9 +7,9 @@ import { awardStanding, citeGrantorAnswer } from "#schemas/rules/award-standing.
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { lineAwardState, listGrantedEntries, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { isSamePaper, type NumberAndDate } from "#schemas/submissions/submission-reference.ts";
+import { citeUngrantedLine } from "../../dispatch/citations.rules.ts";
 import { formatAnswerCitation } from "../../dossier/submission-facts.messages.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
-import { citeUngrantedLine } from "../province-submission.rules.ts";
 
 type RenumberDeps = Pick<Deps, "clock" | "earlierAwards" | "nominations" | "submissions">;
 

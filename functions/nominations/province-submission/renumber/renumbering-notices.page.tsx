@@ -4,8 +4,9 @@ import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
-import { renumberingMessages } from "./renumbering.messages.ts";
-import { formatNameAs, type LinkedRenumberings, type WaitingRenumbering } from "./renumbering.rules.ts";
+import { renumberingMessages } from "../../dispatch/renumbering.messages.ts";
+import { formatNameAs, type WaitingRenumbering } from "../../dispatch/waiting-renumbering.rules.ts";
+import type { LinkedRenumberings } from "./renumbering.rules.ts";
 
 type Props = { readonly submission: ProvinceSubmission };
 

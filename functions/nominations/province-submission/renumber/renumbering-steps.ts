@@ -1,10 +1,11 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { PaperNumber, WaitingRenumbering } from "../../dispatch/waiting-renumbering.rules.ts";
 import { findRenumberingObstacle } from "./apply-renumbering.ts";
 import { loadLinkedRenumberings } from "./linked-renumberings.ts";
 import { renumberingMail, type RenumberingNews } from "./renumbering.mails.ts";
-import { isNumberKept, mayConfirmRenumbering, type PaperNumber, type WaitingRenumbering } from "./renumbering.rules.ts";
+import { isNumberKept, mayConfirmRenumbering } from "./renumbering.rules.ts";
 
 type ReadDeps = Pick<Deps, "submissions">;
 

@@ -2,7 +2,7 @@ import { buildNoticeMail, formatNoticeReason } from "#functions/platform/mails/n
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { getStandingNumber, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import { formatNameAs, type PaperNumber, renumberingPath } from "./renumbering.rules.ts";
+import { formatNameAs, type PaperNumber, renumberingPath } from "../../dispatch/waiting-renumbering.rules.ts";
 
 const steps = {
   proposed: {

@@ -13,16 +13,10 @@ import {
   type Renumbering,
 } from "#schemas/submissions/province-submission.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
+import { renumberingMessages } from "../../dispatch/renumbering.messages.ts";
+import { formatNameAs, toRenumberingKey } from "../../dispatch/waiting-renumbering.rules.ts";
 import { LinkedNotice, RenumberedNotice } from "./renumbering-notices.page.tsx";
-import { renumberingMessages } from "./renumbering.messages.ts";
-import {
-  asksSwap,
-  confirmationForm,
-  dropForm,
-  formatNameAs,
-  type LinkedRenumberings,
-  toRenumberingKey,
-} from "./renumbering.rules.ts";
+import { asksSwap, confirmationForm, dropForm, type LinkedRenumberings } from "./renumbering.rules.ts";
 
 export type RenumberingPageProps = {
   readonly paper: ProvinceSubmission;

@@ -2,7 +2,6 @@ import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FormState } from "#functions/platform/forms/form.rules.ts";
 import type { Language, LocalDate } from "#schemas/primitives.ts";
 import type { Account } from "#schemas/registry/registry.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { issuerCodeIfDifferent } from "#schemas/submissions/issuer-code.rules.ts";
@@ -12,16 +11,16 @@ import {
   type Renumbering,
 } from "#schemas/submissions/province-submission.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import { formatSubmissionName } from "../../dossier/submission-facts.messages.ts";
+import { renumberingMessages } from "../../dispatch/renumbering.messages.ts";
+import { formatSubmissionNumber } from "../../dispatch/submission-number.rules.ts";
+import {
+  type PaperNumber,
+  toRenumberingKey,
+  type WaitingRenumbering,
+} from "../../dispatch/waiting-renumbering.rules.ts";
 import { paperNumberField } from "../paper-number.rules.ts";
-import { formatSubmissionNumber } from "../province-submission.rules.ts";
 import { explainOtherCode } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
-import { renumberingMessages } from "./renumbering.messages.ts";
-
-export type PaperNumber = Pick<Renumbering, "date" | "issuerCode" | "number">;
-
-export type WaitingRenumbering = { readonly paper: ProvinceSubmission; readonly renumbering: Renumbering };
 
 /** What a correction's new number depends on. It is free if there is neither. */
 export type LinkedRenumberings<Waiting = WaitingRenumbering> = {
@@ -34,16 +33,6 @@ export type LinkedRenumberings<Waiting = WaitingRenumbering> = {
 /** Whether the asked number is another paper's, whose own correction has yet to be entered. */
 export const isNumberKept = ({ others, blocker }: LinkedRenumberings): boolean =>
   blocker !== undefined && others.length === 0;
-
-export const renumberingPath = (submissionId: string): string => `${routes.submission(submissionId)}?renumber`;
-
-/** Names a paper under one of its numbers. */
-export const formatNameAs = (
-  paper: ProvinceSubmission,
-  { number, date, issuerCode = paper.issuerCode }: Pick<ProvinceSubmission, "date" | "issuerCode" | "number">,
-  language: Language,
-): string =>
-  formatSubmissionName({ ...paper, number: formatSubmissionNumber({ ...paper, number, issuerCode }), date }, language);
 
 /** The filed date may be the mistake, so it limits nothing but the year. */
 export function renumberingFields(language: Language, paper: ProvinceSubmission, today: LocalDate) {
@@ -86,10 +75,6 @@ export const proposalForm = (language: Language, paper: ProvinceSubmission, toda
     swaps: swapField(language),
     reason: field.prose({ label: renumberingMessages[language].reason, maxChars: 500, rows: 3 }),
   });
-
-/** An answer names the correction that its page showed, so that it reaches no later one. */
-export const toRenumberingKey = ({ number, date, issuerCode }: PaperNumber): string =>
-  [number, date, issuerCode].filter((part) => part !== undefined).join("-");
 
 export const confirmationForm = (
   language: Language,

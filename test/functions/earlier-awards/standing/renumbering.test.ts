@@ -10,7 +10,7 @@ import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts
 import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
-import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
+import { listSubmissionCitations } from "#functions/nominations/dispatch/citations.rules.ts";
 import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
 import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";

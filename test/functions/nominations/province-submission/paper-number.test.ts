@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
+import { listSubmissionCitations } from "#functions/nominations/dispatch/citations.rules.ts";
 import { paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
 import { paperNumberField } from "#functions/nominations/province-submission/paper-number.rules.ts";
-import { listSubmissionCitations } from "#functions/nominations/province-submission/province-submission.rules.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 
 function readNumber(number: string, kind = /QĐ/u.test(number) ? ("decision" as const) : undefined) {

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { sortAsPrinted } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+import { sortAsPrinted } from "#functions/nominations/province-submission/draw/printed-order.rules.ts";
 import { listBundleFolders } from "#functions/reports/bundle/bundle-contents.ts";
 import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { proceduralLegalBases } from "#functions/nominations/letters/bases.rules.ts";
-import type { BlocRanking } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+import type { BlocRanking } from "#functions/nominations/province-submission/draw/printed-order.rules.ts";
 import { longLine } from "#schemas/documents/document.ts";
 import { aSubmissionDocument } from "#test/support/a-submission.ts";
 

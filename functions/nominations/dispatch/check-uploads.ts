@@ -3,8 +3,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedCopyFacts } from "#schemas/documents/signed-copy-facts.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { ProvinceSubmission, SubmissionFile } from "#schemas/submissions/province-submission.ts";
-import { uploadsOfPart } from "./province-submission.rules.ts";
-import type { CheckedUpload } from "./signed-copy.rules.ts";
+import { type CheckedUpload, uploadsOfPart } from "./submission-files.rules.ts";
 
 type CheckDeps = Pick<Deps, "checkSignedCopy" | "files">;
 

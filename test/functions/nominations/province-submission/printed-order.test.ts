@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { arrangeAsPrinted } from "#functions/reports/bundle/printed-order.rules.ts";
+import { arrangeAsPrinted } from "#functions/nominations/province-submission/draw/printed-order.rules.ts";
 
 const entries = [
   { name: "Lê Ba", award: "LABOUR_ORDER_3" },
