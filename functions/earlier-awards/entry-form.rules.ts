@@ -1,8 +1,8 @@
 import type { WaitingRenumbering } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import { decisionNumberPattern } from "#functions/nominations/eligibility/declared-awards.rules.ts";
-import { linkedField } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, type FieldInput, type ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { linkedField } from "#functions/submissions/renumber/renumbering.rules.ts";
 import { getAward, isAwardCode, grantedAwardCodes } from "#schemas/catalogue/awards.ts";
 import { maxYearsToDecision } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";

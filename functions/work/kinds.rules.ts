@@ -6,12 +6,6 @@ import { awaitedSignatureWork, signatureWork } from "#functions/decisions/sign/s
 import { factsWork } from "#functions/nominations/achievement-report/assisted-writing/facts-work.rules.ts";
 import { confirmationWork } from "#functions/nominations/achievement-report/head-confirmation/confirmation-work.rules.ts";
 import { duplicateWork, freezeWork, lateAwardRefusalWork } from "#functions/nominations/concerns/block-work.rules.ts";
-import {
-  answerWork,
-  dispatchWork,
-  renumberingWork,
-  submissionWork,
-} from "#functions/nominations/province-submission/submission-work.rules.ts";
 import { questionWork, unitQuestionWork } from "#functions/nominations/questions/question-work.rules.ts";
 import { reviewWork } from "#functions/nominations/review/review-work.rules.ts";
 import { scoreCorrectionWork } from "#functions/nominations/scores/correction/score-correction-work.rules.ts";
@@ -19,6 +13,12 @@ import { scoreCheckWork } from "#functions/nominations/scores/score-check-work.r
 import { openSeasonWork } from "#functions/nominations/start/season-work.rules.ts";
 import { draftWork, revisionWork } from "#functions/nominations/submit/submit-work.rules.ts";
 import { objectionWork } from "#functions/objections/answer/objection-work.rules.ts";
+import {
+  answerWork,
+  dispatchWork,
+  renumberingWork,
+  submissionWork,
+} from "#functions/submissions/submission-work.rules.ts";
 import { ballotWork } from "#functions/votes/ballot/ballot-work.rules.ts";
 import { voteOpeningWork } from "#functions/votes/session/open/opening-work.rules.ts";
 import { tieWork } from "#functions/votes/tie/tie-work.rules.ts";

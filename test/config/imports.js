@@ -20,6 +20,7 @@ const subjects = [
   "nominations",
   "votes",
   "decisions",
+  "submissions",
   "withdrawals",
   "earlier-awards",
   "objections",

@@ -2,7 +2,7 @@ import { signPdf } from "#functions/adapters/signature/kms-decision-signer.ts";
 import {
   buildSubmissionDocument,
   type SubmissionFacts,
-} from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+} from "#functions/submissions/draw/submission-document.rules.ts";
 import { aCertificate, anRsaKey } from "./a-certificate.ts";
 import { keyPairSigner } from "./key-pair-signer.ts";
 

@@ -1,8 +1,4 @@
-import {
-  applyAnswer,
-  buildAnswer,
-  startWriteBudget,
-} from "#functions/nominations/province-submission/answers/apply-answer.ts";
+import { applyAnswer, buildAnswer, startWriteBudget } from "#functions/submissions/answers/apply-answer.ts";
 import { type AwardCode, type NomineeKind } from "#schemas/catalogue/awards.ts";
 import { anAcceptedFile } from "./a-nomination.ts";
 import { anId } from "./a-session.ts";

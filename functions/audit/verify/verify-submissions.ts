@@ -1,9 +1,9 @@
 import { checkFiledUploads } from "#functions/nominations/dispatch/check-uploads.ts";
 import { citeSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
 import { buildSubmissionReference } from "#functions/nominations/dispatch/submission-reference.rules.ts";
-import { judgeUploads } from "#functions/nominations/province-submission/signed-copy.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { judgeUploads } from "#functions/submissions/signed-copy.rules.ts";
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";

@@ -1,12 +1,12 @@
 import { citeLine } from "#functions/nominations/dispatch/citations.rules.ts";
 import { formatAnswerCitation } from "#functions/nominations/dossier/submission-facts.messages.ts";
-import { asksSwap } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { Button } from "#functions/platform/components/forms/button.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { Form, FormFields, FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { asksSwap } from "#functions/submissions/renumber/renumbering.rules.ts";
 import type { Id } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { correctionPath } from "#schemas/routes/correction-path.ts";

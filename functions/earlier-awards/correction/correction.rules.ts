@@ -1,20 +1,20 @@
 import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
-import { maxLongNameChars, maxNameChars } from "#functions/nominations/commendation/commendation.messages.ts";
 import { citeLine } from "#functions/nominations/dispatch/citations.rules.ts";
 import { formatSubmissionNumber } from "#functions/nominations/dispatch/submission-number.rules.ts";
 import type { PaperNumber, WaitingRenumbering } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
 import { type NameQuestion, nameOwnerFieldIfRenamed } from "#functions/nominations/former-names/name-question.rules.ts";
-import { listOtherAwards, paperFields } from "#functions/nominations/province-submission/answers/answer-form.rules.ts";
-import { answerMessages } from "#functions/nominations/province-submission/answers/answers.messages.ts";
-import { parsePaperNumber } from "#functions/nominations/province-submission/paper-number.rules.ts";
+import { salutationField } from "#functions/nominations/start/start-form.rules.ts";
+import { field } from "#functions/platform/forms/field.rules.ts";
+import { defineForm } from "#functions/platform/forms/form.rules.ts";
+import { listOtherAwards, paperFields } from "#functions/submissions/answers/answer-form.rules.ts";
+import { answerMessages } from "#functions/submissions/answers/answers.messages.ts";
+import { maxLongNameChars, maxNameChars } from "#functions/submissions/commendation/commendation.messages.ts";
+import { parsePaperNumber } from "#functions/submissions/paper-number.rules.ts";
 import {
   type LinkedRenumberings,
   renumberingFields,
   swapField,
-} from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
-import { salutationField } from "#functions/nominations/start/start-form.rules.ts";
-import { field } from "#functions/platform/forms/field.rules.ts";
-import { defineForm } from "#functions/platform/forms/form.rules.ts";
+} from "#functions/submissions/renumber/renumbering.rules.ts";
 import { type AwardCode, getAward } from "#schemas/catalogue/awards.ts";
 import { isOpenEntry } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";

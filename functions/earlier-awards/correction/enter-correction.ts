@@ -5,15 +5,15 @@ import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.r
 import { loadUnitAwards } from "#functions/nominations/eligibility/past-awards.ts";
 import { formerNameMessages } from "#functions/nominations/former-names/former-names.messages.ts";
 import { buildNameQuestion, needsAnswer } from "#functions/nominations/former-names/name-question.rules.ts";
-import { findRenumberingObstacle } from "#functions/nominations/province-submission/renumber/apply-renumbering.ts";
-import { isNumberKept } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
-import { findSenderSeat, selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { type Reply, seeOther } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
+import { findRenumberingObstacle } from "#functions/submissions/renumber/apply-renumbering.ts";
+import { isNumberKept } from "#functions/submissions/renumber/renumbering.rules.ts";
+import { findSenderSeat, selectSenderSeats } from "#functions/submissions/sender.ts";
 import { findConfirmerSeat, type UnitScope } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";

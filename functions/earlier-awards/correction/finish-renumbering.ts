@@ -1,9 +1,5 @@
-import {
-  type FinishDeps,
-  finishPaper,
-  startSweepBudget,
-} from "#functions/nominations/province-submission/finish-issue.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
+import { type FinishDeps, finishPaper, startSweepBudget } from "#functions/submissions/finish-issue.ts";
 import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { loadJudge } from "#functions/who-may-act/own-case.ts";
 import type { Id } from "#schemas/primitives.ts";

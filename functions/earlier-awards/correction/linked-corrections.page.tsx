@@ -1,4 +1,4 @@
-import { LinkedNotice } from "#functions/nominations/province-submission/renumber/renumbering-notices.page.tsx";
+import { LinkedNotice } from "#functions/submissions/renumber/renumbering-notices.page.tsx";
 import { routes } from "#schemas/routes/routes.ts";
 import type { LinkedDecisions } from "./correction.rules.ts";
 

@@ -1,9 +1,9 @@
 import { citeSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
 import type { PaperNumber } from "#functions/nominations/dispatch/waiting-renumbering.rules.ts";
-import { loadLinkedRenumberings } from "#functions/nominations/province-submission/renumber/linked-renumberings.ts";
-import { applyRenumbering } from "#functions/nominations/province-submission/renumber/renumbering.rules.ts";
 import { actorFromSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadLinkedRenumberings } from "#functions/submissions/renumber/linked-renumberings.ts";
+import { applyRenumbering } from "#functions/submissions/renumber/renumbering.rules.ts";
 import { findConfirmerSeat } from "#functions/who-may-act/earlier-awards/confirmer.rules.ts";
 import { isOpenEntry } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";

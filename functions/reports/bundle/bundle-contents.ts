@@ -1,10 +1,10 @@
 import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
-import { loadDrawnContent } from "#functions/nominations/province-submission/draw/load-drawn-content.ts";
-import { arrangeAsPrinted } from "#functions/nominations/province-submission/draw/printed-order.rules.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "#functions/platform/pure/files/file-name.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import { loadDrawnContent } from "#functions/submissions/draw/load-drawn-content.ts";
+import { arrangeAsPrinted } from "#functions/submissions/draw/printed-order.rules.ts";
 import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minutes.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";

@@ -1,7 +1,7 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { withLinkedSender } from "#functions/nominations/province-submission/sender.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
+import { withLinkedSender } from "#functions/submissions/sender.ts";
 import { bundleProviders, packBundle } from "./pack-next-part.ts";
 
 const dependencies = [...bundleProviders, providers.clock, providers.links, providers.mailer];

@@ -1,7 +1,7 @@
-import { selectSenderSeats } from "#functions/nominations/province-submission/sender.ts";
 import { inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
+import { selectSenderSeats } from "#functions/submissions/sender.ts";
 import { bundleProviders, packBundle } from "./pack-next-part.ts";
 
 export const handler = page({

@@ -1,11 +1,11 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { loadUnrecordedUploads } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import { loadUnsignedBallots } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";
-import { loadOwnSubmission, type SenderRequest } from "#functions/nominations/province-submission/sender.ts";
 import type { DepsFrom } from "#functions/platform/inject.ts";
 import { IllegalMove } from "#functions/platform/pure/errors.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { type Reply, seeOther, htmlReply } from "#functions/platform/reply.ts";
+import { loadUnsignedBallots } from "#functions/submissions/draw/load-bloc-rankings.ts";
+import { loadOwnSubmission, type SenderRequest } from "#functions/submissions/sender.ts";
 import { maxDossierFileBytes } from "#schemas/files/dossier.ts";
 import { minutesUploadOwner } from "#schemas/files/upload-key.ts";
 import { routes } from "#schemas/routes/routes.ts";

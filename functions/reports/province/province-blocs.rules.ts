@@ -1,7 +1,4 @@
-import {
-  formatIssuerName,
-  nameProvince,
-} from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+import { formatIssuerName, nameProvince } from "#functions/submissions/draw/submission-document.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { WordParagraph } from "#schemas/documents/word-document.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";

@@ -1,7 +1,4 @@
-import {
-  buildIssuerHeading,
-  nameProvince,
-} from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+import { buildIssuerHeading, nameProvince } from "#functions/submissions/draw/submission-document.rules.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { paperCapacities } from "#schemas/catalogue/documents/signing-capacities.ts";
 import type { WordDocument, WordParagraph } from "#schemas/documents/word-document.ts";

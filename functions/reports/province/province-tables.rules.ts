@@ -1,4 +1,4 @@
-import { nameProvince } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+import { nameProvince } from "#functions/submissions/draw/submission-document.rules.ts";
 import { awardCodes, getAward } from "#schemas/catalogue/awards.ts";
 import type { WordTable } from "#schemas/documents/word-document.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";

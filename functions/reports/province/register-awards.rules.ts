@@ -1,6 +1,6 @@
 import { pastAwardTitle } from "#functions/nominations/eligibility/past-awards.rules.ts";
-import { nameProvince } from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
 import { parseSheetDate } from "#functions/platform/pure/tables/sheet-dates.ts";
+import { nameProvince } from "#functions/submissions/draw/submission-document.rules.ts";
 import { getNomineeKind } from "#functions/tracking/award-register/register.rules.ts";
 import { awardCodes, grantedAs, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { LocalDate } from "#schemas/primitives.ts";

@@ -1,7 +1,4 @@
 import type { Child } from "hono/jsx";
-import { formatPaperCount } from "#functions/nominations/province-submission/paper-count.rules.ts";
-import { getSubmissionMessages } from "#functions/nominations/province-submission/submission.messages.ts";
-import { titleOf } from "#functions/nominations/province-submission/submission.page.tsx";
 import { ActionList } from "#functions/platform/components/action-list.tsx";
 import type { ActionLinks } from "#functions/platform/components/actions.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
@@ -11,6 +8,9 @@ import { PageLinks } from "#functions/platform/components/page-links.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { seasonFieldMessages } from "#functions/registry/seats/log/season-fields.messages.ts";
+import { formatPaperCount } from "#functions/submissions/paper-count.rules.ts";
+import { getSubmissionMessages } from "#functions/submissions/submission.messages.ts";
+import { titleOf } from "#functions/submissions/submission.page.tsx";
 import { labelSessionState } from "#functions/votes/session/view/sessions.page.tsx";
 import { isAwardCode, shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";

@@ -11,10 +11,7 @@ import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "#test/functions/nominations/province-submission/submission-fixture.ts";
+import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

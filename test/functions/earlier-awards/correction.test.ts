@@ -23,12 +23,9 @@ import type { PrintedCertificates } from "#schemas/documents/certificate-documen
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "#test/functions/nominations/province-submission/submission-fixture.ts";
 import { exportStored, readLines } from "#test/functions/reports/export/export-stored.ts";
 import { listParagraphs } from "#test/functions/reports/results/results-fixture.ts";
+import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { readTable } from "#test/journeys/export/exported-files.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

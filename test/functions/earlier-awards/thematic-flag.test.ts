@@ -10,10 +10,7 @@ import { localConfig } from "#infra/local/host/local-config.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { findAwardInScope } from "#schemas/rules/same-award.rules.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "#test/functions/nominations/province-submission/submission-fixture.ts";
+import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

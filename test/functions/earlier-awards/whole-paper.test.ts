@@ -20,11 +20,8 @@ import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { citeGrantorAnswer } from "#schemas/rules/award-standing.rules.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "#test/functions/nominations/province-submission/submission-fixture.ts";
 import { listParagraphs } from "#test/functions/reports/results/results-fixture.ts";
+import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { secondReviewer, secondReviewerFile } from "#test/support/one-province.ts";

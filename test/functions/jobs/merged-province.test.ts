@@ -7,11 +7,8 @@ import { createSweepSteps } from "#functions/jobs/sweep-steps.ts";
 import { loadOwnPeopleList } from "#functions/nominations/people-list/find-people-list.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "#test/functions/nominations/province-submission/submission-fixture.ts";
 import { sampleCriteria } from "#test/functions/nominations/scores/scale-fixture.ts";
+import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";

@@ -1,6 +1,6 @@
 import { checkSignedCopy } from "#functions/adapters/signature/check-signed-copy.ts";
-import { judgeUploads } from "#functions/nominations/province-submission/signed-copy.rules.ts";
 import type { SignedCopyRequest } from "#functions/ports/nominations/submissions.ts";
+import { judgeUploads } from "#functions/submissions/signed-copy.rules.ts";
 
 /** Checks a PDF and judges it as a province's signed paper, which is drawn and filed at `at`. */
 export function judgeCopy({ at, ...request }: SignedCopyRequest & { readonly at: string }) {

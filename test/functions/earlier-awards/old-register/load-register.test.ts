@@ -22,11 +22,8 @@ import { getAward } from "#schemas/catalogue/awards.ts";
 import { rowsPerPart } from "#schemas/earlier-awards/award-list.rules.ts";
 import { maxListedAwards } from "#schemas/earlier-awards/award-list.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
-import {
-  type SubmissionFixture,
-  submissionFixture,
-} from "#test/functions/nominations/province-submission/submission-fixture.ts";
 import { aSheet, writeSheets } from "#test/functions/platform/tables/upload-table.ts";
+import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { secondReviewer, secondReviewerFile, visitProvince } from "#test/support/one-province.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";

@@ -1,9 +1,9 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe } from "vitest";
-import { findRepeatedProposal } from "#functions/nominations/province-submission/draw/find-repeated.ts";
-import { loadStandingPapers } from "#functions/nominations/province-submission/draw/load-standing-papers.ts";
-import { markRepeatedNames } from "#functions/nominations/province-submission/draw/repeated-names.rules.ts";
+import { findRepeatedProposal } from "#functions/submissions/draw/find-repeated.ts";
+import { loadStandingPapers } from "#functions/submissions/draw/load-standing-papers.ts";
+import { markRepeatedNames } from "#functions/submissions/draw/repeated-names.rules.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { aNominationAtDispatch } from "#test/support/a-provincial-season.ts";
 import { anId } from "#test/support/a-session.ts";

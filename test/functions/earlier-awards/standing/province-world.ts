@@ -4,7 +4,7 @@ import type { Reply } from "#functions/platform/reply.ts";
 import type { AwardCode, NomineeKind } from "#schemas/catalogue/awards.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
-import { submissionFixture } from "#test/functions/nominations/province-submission/submission-fixture.ts";
+import { submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";

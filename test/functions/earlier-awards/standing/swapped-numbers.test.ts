@@ -7,8 +7,8 @@ import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
-import { submitSignedIn } from "#functions/nominations/province-submission/submit-signed-in.handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { submitSignedIn } from "#functions/submissions/submit-signed-in.handler.ts";
 import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
+import { buildCommendationDocuments } from "#functions/submissions/draw/commendation-document.rules.ts";
 import {
   buildSubmissionDocument,
   type SubmissionFacts,
-} from "#functions/nominations/province-submission/draw/submission-document.rules.ts";
+} from "#functions/submissions/draw/submission-document.rules.ts";
 import { replaceFormerNames } from "#schemas/rules/registry/nominee-name.rules.ts";
 
 const unit = { id: "htx-po-ko", name: "HTX Pô Kô Mới", calledBefore: ["HTX Pô Kô", "HTX Hòa (Đắk Tô)"] };

@@ -9,9 +9,9 @@ import { issueDecision } from "#functions/decisions/issue/issue-decision.handler
 import { requestSignature } from "#functions/decisions/sign/request-signature.handler.ts";
 import { signDecision } from "#functions/decisions/sign/sign-decision.handler.ts";
 import { formatNomineeLine } from "#functions/nominations/letters/submission-letter.rules.ts";
-import { buildCommendationDocuments } from "#functions/nominations/province-submission/draw/commendation-document.rules.ts";
 import { loadPrintedLines } from "#functions/nominations/submit/load-printed-lines.ts";
 import { PrintedLines } from "#functions/nominations/submit/printed-lines.page.tsx";
+import { buildCommendationDocuments } from "#functions/submissions/draw/commendation-document.rules.ts";
 import type { Decision } from "#schemas/decision.ts";
 import { linkRequestBuilder } from "#test/support/a-request.ts";
 import { officerRoutes } from "#test/support/officer-routes.ts";

@@ -2,9 +2,9 @@
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { loadUploadDestination } from "#functions/nominations/documents/upload-destination.ts";
-import { loadUnsignedBallots } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
 import { listBundleFolders } from "#functions/reports/bundle/bundle-contents.ts";
+import { loadUnsignedBallots } from "#functions/submissions/draw/load-bloc-rankings.ts";
 import { collectSignedMinutes } from "#functions/votes/minutes/collect-signed-minutes.handler.ts";
 import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";

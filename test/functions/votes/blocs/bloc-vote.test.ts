@@ -2,8 +2,8 @@
 
 import { afterEach, expect, it, vi } from "vitest";
 import { showSession as apiSession } from "#functions/api/show-session.ts";
-import { loadBlocRankings } from "#functions/nominations/province-submission/draw/load-bloc-rankings.ts";
 import { Forbidden, NotFound } from "#functions/platform/pure/errors.ts";
+import { loadBlocRankings } from "#functions/submissions/draw/load-bloc-rankings.ts";
 import { checkReceipt } from "#functions/votes/ballot/receipts/check-receipt.handler.ts";
 import { printMinutes } from "#functions/votes/minutes/print-minutes.handler.ts";
 import { handOverSeatInSessions } from "#functions/votes/seats/hand-over-seats.ts";

@@ -16,11 +16,8 @@ import {
   grantVoidedMail,
   reviewMovedMail,
 } from "#functions/nominations/dossier/notices.mails.ts";
-import {
-  correctedAnswerMail,
-  grantorAnswerMail,
-} from "#functions/nominations/province-submission/answers/answer.mails.ts";
 import { nominationEndedMail } from "#functions/nominations/stages/stages.mails.ts";
+import { correctedAnswerMail, grantorAnswerMail } from "#functions/submissions/answers/answer.mails.ts";
 import { buildOpenerResultMail, buildVoterResultMail } from "#functions/votes/results/results.mails.ts";
 import { undecidedMail } from "#functions/votes/results/undecided.mails.ts";
 import { buildTiePassedOnMail } from "#functions/votes/tie/chair.mails.ts";

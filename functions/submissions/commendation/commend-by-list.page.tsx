@@ -1,0 +1,134 @@
+import { unitQuestionMessages } from "#functions/nominations/awardee-rows/unit-questions.messages.ts";
+import { UnitQuestionField } from "#functions/nominations/awardee-rows/unit-questions.page.tsx";
+import {
+  CellErrorTable,
+  describeTableRefusal,
+  SpreadsheetField,
+  TableNotes,
+} from "#functions/platform/components/documents/spreadsheet.tsx";
+import { Fold } from "#functions/platform/components/fold.tsx";
+import { Button } from "#functions/platform/components/forms/button.tsx";
+import { CsrfField, ErrorSummary, TextArea } from "#functions/platform/components/forms/field.tsx";
+import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
+import { Notice } from "#functions/platform/components/notice.tsx";
+import { usePageContext } from "#functions/platform/components/use-page-context.ts";
+import { FormFields } from "#functions/platform/forms/form.page.tsx";
+import type { FormState } from "#functions/platform/forms/form.rules.ts";
+import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import type { TableRefusal } from "#functions/platform/pure/tables/rows-by-header.ts";
+import type { TableNote } from "#schemas/documents/table.ts";
+import type { Season } from "#schemas/registry/registry.ts";
+import { getSubmissionMessages } from "../submission.messages.ts";
+import type { ListProblem } from "./check-list.rules.ts";
+import { commendationMessages } from "./commendation.messages.ts";
+import { type ListQuestion, isAnsweredByQuestion } from "./list-questions.rules.ts";
+
+export type CommendByListProps = {
+  readonly season: Season;
+  /** The unsigned list that is being drawn again. */
+  readonly draftId: string | undefined;
+  readonly form: FormState;
+  readonly lines: string;
+  readonly linesError?: string | undefined;
+  readonly problems?: readonly ListProblem[];
+  readonly questions?: readonly ListQuestion[];
+  readonly refusal?: TableRefusal;
+  readonly notes?: readonly TableNote[];
+};
+
+export function CommendByListPage(props: CommendByListProps) {
+  const pageContext = usePageContext();
+  const { season, draftId, form, questions = [], notes = [] } = props;
+  const { language } = pageContext;
+  const messages = commendationMessages[language];
+  const { prepare, issue } = getSubmissionMessages(language, "decision");
+  const path = `${pagePathname(pageContext)}?commend=${season.id}`;
+
+  const refusal = describeTableRefusal(props.refusal, language, messages.unread);
+  const problems = (props.problems ?? []).filter((problem) => !isAnsweredByQuestion(problem, questions));
+  const linesError = problems.length > 0 ? messages.wrongLines : props.linesError;
+  const errors = [
+    ...questions.map(({ field, name }) => ({ field, message: unitQuestionMessages[language].unanswered(name) })),
+    ...(linesError === undefined ? [] : [{ field: "lines", message: linesError }]),
+    ...refusal.errors,
+    ...form.errors,
+  ];
+  const invalidCells = [
+    ...refusal.cells,
+    ...problems.map(({ choices = [], ...cell }) => {
+      const answers = choices.map((choice) => `(${choice})`).join(", ");
+      return { ...cell, right: `${messages.problems[cell.problem]} ${answers}`.trim() };
+    }),
+  ];
+
+  return (
+    <Layout title={messages.title}>
+      <ErrorSummary errors={errors} />
+      <CellErrorTable invalidCells={invalidCells} advice={problems.length > 0 ? messages.correctLines : undefined} />
+      <TableNotes notes={notes} />
+      {notes.length > 0 && errors.length === 0 && invalidCells.length === 0 && (
+        <Notice kind="info" title={messages.checkNotes} />
+      )}
+      <PageHead title={messages.title} caption={season.name} lead={messages.lead} />
+      {draftId !== undefined && <p>{messages.replaces}</p>}
+      <form
+        method="post"
+        enctype="multipart/form-data"
+        action={draftId === undefined ? path : `${path}&draft=${draftId}`}
+      >
+        <CsrfField />
+        {questions.map((question) => (
+          <UnitQuestionField
+            question={question}
+            describeRow={(row) => `${row.at("name")}: ${row.name}`}
+            otherAnswers={question.outsiders.map(({ value, label }) => ({
+              value,
+              label: messages.outsiders[label],
+              hint: messages.outsiderHint,
+            }))}
+            errors={errors}
+          />
+        ))}
+        <TextArea
+          name="lines"
+          label={messages.lines}
+          hint={messages.linesHint}
+          rows={8}
+          value={props.lines}
+          errors={errors}
+        />
+        <Fold title={messages.orFile} open={refusal.errors.length + refusal.cells.length > 0}>
+          <p>
+            {messages.fileReplaces} <a href={`${path}&template`}>{messages.template}</a>
+          </p>
+          <SpreadsheetField errors={errors} />
+        </Fold>
+        <DecisionFields form={form} />
+        <div class="acts">
+          <Button>{prepare.act}</Button>
+        </div>
+      </form>
+      <p class="action">
+        <a href={pagePathname(pageContext)}>{issue.back}</a>
+      </p>
+    </Layout>
+  );
+}
+
+/** An optional text that will be printed, such as the rules cited last time, stays in sight. */
+function DecisionFields({ form }: Pick<CommendByListProps, "form">) {
+  const messages = commendationMessages[usePageContext().language];
+  const { required = [], optional = [] } = Object.groupBy(Object.keys(form.fields), (name) =>
+    form.fields[name]?.control.optional ? "optional" : "required",
+  );
+  const hasOptionalText = optional.some((name) => Boolean(form.input.get(name)));
+
+  return (
+    <>
+      <FormFields form={form} names={required} />
+      <Fold title={messages.optionalFields} open={hasOptionalText}>
+        <FormFields form={form} names={optional} />
+      </Fold>
+    </>
+  );
+}

@@ -1,0 +1,176 @@
+import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
+import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
+import { refuseContradictions } from "#functions/nominations/people-list/contradictions.rules.ts";
+import { field } from "#functions/platform/forms/field.rules.ts";
+import { defineForm, withErrors } from "#functions/platform/forms/form.rules.ts";
+import { NotFound } from "#functions/platform/pure/errors.ts";
+import { pagePathname } from "#functions/platform/pure/page-context.ts";
+import { htmlReply, type Reply, seeOther, xlsxReply } from "#functions/platform/reply.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { readUploadedTable } from "#functions/serving/http/uploaded-table.ts";
+import { maxMeritChars } from "#schemas/nominations/merit.ts";
+import { type Language, type LocalDate, Slug } from "#schemas/primitives.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
+import { nameCharacters } from "#schemas/values/printable.ts";
+import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
+import { suggestPrizes } from "../prize-fields.rules.ts";
+import { listOwnSubmissions, type SenderRequest } from "../sender.ts";
+import {
+  chooseNumberAndCode,
+  findLatestStatute,
+  headingFields,
+  suggestDate,
+  suggestIssuerCode,
+} from "../submission-forms.rules.ts";
+import { getSubmissionMessages } from "../submission.messages.ts";
+import { checkListRows, listEmployerIds } from "./check-list.rules.ts";
+import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
+import { commendationMessages, listSheetText } from "./commendation.messages.ts";
+import { createDossierFinder } from "./list-dossiers.rules.ts";
+import { formatListLines, parseListLines } from "./list-lines.rules.ts";
+import { answerListQuestions, askAboutUnits } from "./list-questions.rules.ts";
+import { buildListTemplate, collectivesTable, mixedTable, parseListSheet } from "./list-sheet.rules.ts";
+import { loadKnownPeople } from "./load-known-people.ts";
+
+type ListDeps = DrawDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTable">;
+
+type OwnSeason = Awaited<ReturnType<typeof loadOwnSeason>>;
+
+/**
+ * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become no nominations, so
+ * a long list starts no workflow and fills no shared queue. A row takes its nominee's waiting dossier, so that the
+ * decision ends it. With `?draft=`, it replaces that unsigned list.
+ */
+export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
+  const own = await loadOwnSeason(deps, request);
+
+  if (request.method !== "GET") return drawFromList(deps, request, own);
+  if (request.query.has("template"))
+    return xlsxReply(await deps.makeWorkbook(buildListTemplate()), listSheetText.fileName);
+  return showListForm(deps, request, own);
+}
+
+/** The form starts from the list that is drawn again, if there is one. */
+async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own: OwnSeason): Promise<Reply> {
+  const { alliance, season, existing, draft } = own;
+  const today = toLocalDate(deps.clock.now());
+  const signer = (draft ?? existing[0])?.signer;
+  const form = defineListForm(pageContext.language, own, today).blank({
+    number: draft?.number?.toString(),
+    issuerCode: suggestIssuerCode(draft, existing, alliance.id),
+    sharedMerit: draft?.sharedMerit,
+    ...suggestPrizes(draft),
+    date: suggestDate(draft, today),
+    signer: signer?.name,
+    signsAs: signer?.signsAs ?? "own",
+    statute: findLatestStatute(existing, alliance.id),
+  });
+
+  const source = draft?.listSource;
+  const stored = source && (await deps.files.download(source.key, source.versionId));
+  const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
+
+  return htmlReply(pageContext, CommendByListPage, { season, draftId: draft?.id, form, lines });
+}
+
+async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeason): Promise<Reply> {
+  const { pageContext } = request;
+  const { language } = pageContext;
+  const { alliance, season, existing } = own;
+  const messages = commendationMessages[language];
+  const today = toLocalDate(deps.clock.now());
+  const props = { season, draftId: own.draft?.id };
+
+  const earlierSigners = { signer: existing.map(({ signer }) => signer.name) };
+  const form = defineListForm(language, own, today).parse(request.form, undefined, earlierSigners);
+  const typed = request.form.get("lines") ?? "";
+  const fixed = { nameColumn: "name", award: "COMMENDATION", onlyPeople: false } as const;
+  const table = refuseContradictions(await readList(deps, request), fixed);
+  const sheet = parseListSheet(table.outcome === "read" ? table.rows : []);
+  const notes = [...table.notes, ...sheet.notes];
+  const show = (shown: Partial<CommendByListProps>, status = 422) =>
+    htmlReply(pageContext, CommendByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
+  if (table.outcome !== "read" && table.outcome !== "none") return show({ refusal: table });
+
+  const units = await deps.registry.listOrganisations(alliance.province, today);
+  const findUnits = createUnitFinder(alliance, units);
+  const written = table.outcome === "read" ? sheet.rows : parseListLines(typed, findUnits, messages.line);
+  if (!written) return show({ linesError: messages.unread["too-many"] });
+  if (written.length === 0) return show({ linesError: messages.noList });
+
+  // A browser forgets the chosen file, so its rows come back as lines. So do the answers, which are then not asked again.
+  const context = { alliance, units, findUnits, answers: request.form, sha256: deps.hasher };
+  const rows = answerListQuestions(written, context, messages.line);
+  const lines = table.outcome === "read" || rows !== written ? formatListLines(rows, findUnits) : typed;
+  const { known, dossiers } = await loadKnownPeople(deps, season, listEmployerIds(rows, context), existing);
+  const { listed, problems } = checkListRows(rows, context, known, createDossierFinder(dossiers, units));
+  if (problems.length > 0) return show({ lines, problems, questions: askAboutUnits(rows, context) });
+  if (!form.values) return show({ lines });
+  // A skipped row or column could hold someone's name or merit.
+  if (notes.length > 0) return show({ lines }, 200);
+
+  const { number, issuerCode, signer, signsAs, sharedMerit = "", ...head } = form.values;
+  const result = await drawAndStore(deps, {
+    ...head,
+    ...chooseNumberAndCode(number, issuerCode),
+    kind: "decision",
+    alliance,
+    season,
+    signer: { name: signer, signsAs },
+    listed,
+    listText: lines,
+    redrawnId: request.query.get("draft") ?? undefined,
+    sharedMerit: normaliseMerit(sharedMerit) || undefined,
+    existing,
+  });
+  if (result.outcome === "drawn") return seeOther(`${pagePathname(pageContext)}/${result.id}`);
+
+  const { numberTaken, unprintableText } = getSubmissionMessages(language, "decision").prepare;
+  return result.outcome === "number-taken"
+    ? show({ lines, form: withErrors(form, { number: numberTaken }) })
+    : show({ lines, linesError: unprintableText(nameCharacters(result.characters), result.text) });
+}
+
+function defineListForm(language: Language, { alliance, season, existing, draft }: OwnSeason, today: LocalDate) {
+  const messages = commendationMessages[language];
+  const statute = findLatestStatute(existing, alliance.id);
+  const issuerCode = suggestIssuerCode(draft, existing, alliance.id);
+  return defineForm(
+    language,
+    {
+      sharedMerit: field.optional(
+        field.line({ label: messages.sharedMerit, hint: messages.sharedMeritHint, maxChars: maxMeritChars }),
+      ),
+      ...headingFields(language, today, { kind: "decision", issuerCode, statute }),
+    },
+    ({ number, date = today }) => ({
+      date: number !== undefined && date < `${season.year}-01-01` && messages.dateTooEarly(season.year),
+    }),
+  );
+}
+
+async function loadOwnSeason(deps: ListDeps, { query, seats }: SenderRequest) {
+  const { registry } = deps;
+  const id = Slug.safeParse(query.get("commend")).data;
+  const [season, alliances] = await Promise.all([
+    id === undefined ? undefined : registry.findSeason(id),
+    registry.findOrganisations(seats.map(({ organisationId }) => organisationId)),
+  ]);
+  const alliance = alliances.find((one) => one.id === season?.allianceId);
+  if (!alliance || !season?.awards.includes("COMMENDATION") || season.removed)
+    throw new NotFound("The sender's alliance has no such season with letters of commendation");
+
+  const existing = await listOwnSubmissions(deps, alliance);
+  const draft = existing.find(
+    (one) => one.id === query.get("draft") && one.seasonId === season.id && one.state === "drawn" && one.listSource,
+  );
+  return { alliance, season, existing, draft };
+}
+
+/** A sheet that lacks the headings of a mixed list may be a list of collectives. */
+async function readList(deps: ListDeps, { readUpload }: SenderRequest) {
+  const mixed = await readUploadedTable(deps, readUpload, mixedTable);
+  if (mixed.outcome !== "no-heads") return mixed;
+  const collectives = await readUploadedTable(deps, readUpload, collectivesTable);
+  return collectives.outcome === "no-heads" ? mixed : collectives;
+}

@@ -1,0 +1,140 @@
+import { resolveDittos } from "#functions/nominations/awardee-rows/ditto.rules.ts";
+import {
+  joinNameLines,
+  namesCollective,
+  readTitledName,
+  splitPersonCell,
+} from "#functions/nominations/awardee-rows/person-cell.rules.ts";
+import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
+import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
+import {
+  noteUnusedSalutations,
+  readSalutation,
+  salutationHeadings,
+} from "#functions/nominations/people-list/salutation-column.rules.ts";
+import {
+  awardeeHeadings,
+  employerHeadings,
+  positionHeadings,
+  unitHeadings,
+  workplaceHeadings,
+} from "#functions/platform/pure/tables/known-headings.ts";
+import type { SheetDataRow, TableSpec } from "#functions/platform/pure/tables/rows-by-header.ts";
+import type { TableNote } from "#schemas/documents/table.ts";
+import type { Workbook } from "#schemas/documents/workbook.ts";
+import { Line } from "#schemas/primitives.ts";
+import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
+import type { PersonName } from "#schemas/values/person-name.ts";
+import { listSheetText } from "./commendation.messages.ts";
+
+const columns = ["name", "unit", "position", "merit", "salutation"] as const;
+type SheetColumn = (typeof columns)[number];
+/** A typed line has Ông or Bà before its name. */
+export type ListColumn = Exclude<SheetColumn, "salutation">;
+
+/** One commendation as it was written. `at` names a cell or a typed line. */
+export type ListRow = Readonly<Record<ListColumn, string>> & {
+  readonly at: (column: ListColumn) => string;
+  readonly isUnnumbered?: boolean;
+  /** What the sheet says against commending this row. Its line keeps that in square brackets, until she deletes it. */
+  readonly objection?: string | undefined;
+};
+
+const { heads } = listSheetText;
+const { achievements, merit } = peopleTable.headings;
+
+/** A list of people, or of people and collectives, with the headings of a list of nominees too. */
+export const mixedTable: TableSpec<SheetColumn> = {
+  columns,
+  needed: ["name"],
+  key: "name",
+  storedNameColumns: ["name", "unit", "position"],
+  details: ["unit", "position"],
+  maxRows: maxSubmissionEntries,
+  allowsDitto: true,
+  helpSheets: [listSheetText.guide],
+  headings: {
+    name: { ...awardeeHeadings, title: heads.name, fallbacks: [...awardeeHeadings.fallbacks, "Cán bộ"] },
+    unit: { title: heads.unit, aliases: [...workplaceHeadings, ...unitHeadings], fallbacks: employerHeadings },
+    position: { ...positionHeadings, title: heads.position },
+    merit: {
+      title: heads.merit,
+      aliases: [merit.title, ...(merit.aliases ?? []), achievements.title, ...(achievements.aliases ?? [])],
+    },
+    salutation: salutationHeadings,
+  },
+};
+
+/** A list of collectives may head its names as another list heads its units. */
+export const collectivesTable: TableSpec<SheetColumn> = {
+  ...mixedTable,
+  columns: ["name", "merit"],
+  details: ["merit"],
+  headings: { ...mixedTable.headings, name: { title: heads.unit, aliases: unitHeadings } },
+};
+
+export function parseListSheet(sheetRows: readonly SheetDataRow<SheetColumn>[]): {
+  readonly rows: ListRow[];
+  readonly notes: TableNote[];
+} {
+  const resolved = resolveDittos(sheetRows);
+  const rows = resolved.map(fromSheetRow);
+  const salutations = rows.map(({ name }) => readTitledName(splitPersonCell(name).name).salutation);
+  return { rows, notes: noteUnusedSalutations(resolved, salutations) };
+}
+
+function fromSheetRow(row: SheetDataRow<SheetColumn>): ListRow {
+  const { text, at, isUnnumbered } = row;
+  const name = withoutEndMark(joinNameLines(text("name")));
+  return nameByUnit({
+    name: addTitle(name, readSalutation(row, splitPersonCell(name).name)),
+    unit: withoutEndMark(Line.parse(text("unit"))),
+    position: withoutEndMark(Line.parse(text("position"))),
+    merit: Line.parse(text("merit")),
+    at,
+    isUnnumbered,
+    objection: findObjection(row),
+  });
+}
+
+/** Unlike an old register, a list is still a proposal, so these words say nothing against a row. */
+const proposalWords = /đề nghị|dự kiến|trình|chờ ký/giu;
+
+/** Finds a remark or a group's heading such as "Không đạt". A tick stands for its column's heading. */
+function findObjection({ groups, listUnread }: SheetDataRow<SheetColumn>): string | undefined {
+  const remarks = listUnread().map(({ heading, text }) => (/^[x✓✔v1]$/iu.test(text) ? heading : text));
+  const texts = [...remarks, ...groups.map(({ text }) => text)].map((text) =>
+    Line.parse(text.replaceAll(/[[\]]/gu, " ")),
+  );
+  return texts.find((text) => hintsAtRefusal(text.replaceAll(proposalWords, "…")));
+}
+
+/** A list that was copied from a letter ends each item with a semicolon or a full stop. An initial keeps its own. */
+export const withoutEndMark = (cell: string): string => cell.replace(/ ?[;,]$|(?<=[\p{L}\d)]{2})\.$/u, "");
+
+/** The title must survive when rows come back as lines. Its colon keeps "Ông" from being read as a family name. */
+function addTitle(cell: string, salutation: PersonName["salutation"]): string {
+  if (salutation === undefined || cell === "" || namesCollective(cell)) return cell;
+
+  const { name: written } = splitPersonCell(cell);
+  const { name, salutation: own } = readTitledName(written);
+  if (own !== undefined) return cell;
+  return readTitledName(`${salutation}: ${written}`).name === name ? `${salutation}: ${cell}` : cell;
+}
+
+/** A row with a unit and neither name nor post commends that unit. */
+export function nameByUnit(row: ListRow): ListRow {
+  if (row.name !== "" || row.position !== "") return row;
+  return { ...row, name: row.unit, unit: "", at: (column) => row.at(column === "name" ? "unit" : column) };
+}
+
+export function buildListTemplate(): Workbook {
+  const { list, guide, notes, examples } = listSheetText;
+  const titles = columns.map((column) => mixedTable.headings[column].title);
+  return {
+    sheets: [
+      { name: list, notes: [], columns: titles, rows: [] },
+      { name: guide, notes, columns: titles, rows: examples },
+    ],
+  };
+}

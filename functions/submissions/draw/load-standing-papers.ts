@@ -1,0 +1,40 @@
+import { loadAwardsByUnit } from "#functions/nominations/eligibility/past-awards.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import type { Deps } from "#functions/ports/deps.ts";
+import { isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { lineAwardState, mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
+import type { StandingPaper } from "./repeated-names.rules.ts";
+
+/** Loads the held and awaited lines of some units. Each line appears once under each of its awardee's names. */
+export async function loadStandingPapers(
+  deps: Pick<Deps, "registry" | "submissions">,
+  papers: readonly ProvinceSubmission[],
+  unitIds: readonly string[],
+): Promise<StandingPaper[]> {
+  const wantedIds = new Set(unitIds);
+  const listUnitIds = ({ entries }: ProvinceSubmission) =>
+    entries.flatMap(({ nominee }) => (nominee && wantedIds.has(nominee.organisationId) ? nominee.organisationId : []));
+  const relevant = papers.filter((paper) => listUnitIds(paper).length > 0);
+  const sharedIds = [...new Set(relevant.flatMap(listUnitIds))];
+
+  const [units, uncounted] = await Promise.all([
+    loadAwardsByUnit(deps, sharedIds),
+    mapInBatches(sharedIds, deps.registry.listUncountedEntries),
+  ]);
+  const voidedIds = new Set(uncounted.flat().flatMap((entry) => (isVoided(entry) ? entry.id : [])));
+
+  return mapInBatches(relevant, async (paper) => {
+    const answered = mapAnsweredLines(paper.issue ? await deps.submissions.listAnswers(paper.id) : []);
+    const lines = paper.entries.flatMap((entry, index) => {
+      const line = answered.get(index);
+      const unit = entry.nominee && units.get(entry.nominee.organisationId);
+      if (!entry.nominee || !unit || !["held", "awaited"].includes(lineAwardState(line, voidedIds))) return [];
+
+      const names = listAwardeeNames({ ...entry.nominee, name: line?.name ?? entry.name }, unit.awards, unit.names);
+      return names.map((name) => ({ ...entry, name }));
+    });
+    return { paper, lines };
+  });
+}

@@ -1,0 +1,35 @@
+import { citeSubmission } from "#functions/nominations/dispatch/citations.rules.ts";
+import { isUnitMember } from "#schemas/rules/registry/namesakes.rules.ts";
+import {
+  isBlankPaper,
+  type ProvinceSubmission,
+  type SubmissionEntry,
+} from "#schemas/submissions/province-submission.ts";
+import { normalisePersonName, normaliseUnitForMatch } from "#schemas/values/normalise-text.ts";
+
+/** A paper's lines as they stand. They are kept beside it, so that nothing can save them in place of its own. */
+export type StandingPaper = { readonly paper: ProvinceSubmission; readonly lines: readonly SubmissionEntry[] };
+
+/**
+ * An unsigned list, or one of an earlier release, may give the same person another mark, and a unit may have been
+ * renamed. An outsider's mark is all that tells her from the alliance's officers.
+ */
+function toKey({ name, nominee, isOutsider }: SubmissionEntry): string {
+  const isUnit = nominee !== undefined && !isOutsider && !isUnitMember(name, nominee);
+  const mark = isOutsider ? normaliseUnitForMatch(nominee?.namesake ?? "") : "";
+  return JSON.stringify([nominee?.organisationId, isUnit ? "" : normalisePersonName(name), mark]);
+}
+
+/** Marks the entries that one of the other decisions lists too. A second merit may be meant. */
+export function markRepeatedNames(
+  entries: readonly SubmissionEntry[],
+  decisions: readonly StandingPaper[],
+): SubmissionEntry[] {
+  const listedIn = new Map(decisions.flatMap(({ paper, lines }) => lines.map((line) => [toKey(line), paper])));
+  return entries.map((entry) => {
+    const decision = listedIn.get(toKey(entry));
+    if (!decision) return entry;
+    const { date, issuer } = decision;
+    return { ...entry, alsoIn: isBlankPaper(decision) ? { date, issuer } : citeSubmission(decision) };
+  });
+}
