@@ -1,5 +1,5 @@
 /*
- * Import rules. A folder is a thing that a user would name, and a file's suffix says what the file may import.
+ * Import rules. A folder imports only those before it, and a file's suffix says what the file may import.
  * `npm run imports` prints the comment of each rule that is broken.
  */
 
