@@ -74,7 +74,7 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Xem và sửa khối ở trang ${page.blocs}.`,
     "Nạp khen thưởng các năm trước": lines`
       Sau khi có danh sách đơn vị, gửi sổ khen thưởng (Excel) ở trang ${page.oldRegister}. Trang đó có mẫu.
-      Chọn khen thưởng cho từng cách ghi, bấm ${button.register.preview}, xem các hàng không được ghi, rồi bấm ${button.register.save}.
+      Chọn khen thưởng cho từng cách ghi, bấm ${button.register.preview}, xem các hàng không được ghi. Hàng có ghi chú cần xem lại chỉ được ghi khi ông/bà đánh dấu. Sau đó bấm ${button.register.save}.
       Người thẩm định khác hoặc người quản trị đối chiếu với sổ và xác nhận từ trang ${page.home}.`,
     "Đăng ký thi đua": lines`
       Người quản trị mở ${page.newCampaign}, bấm ${button.launch}. Cán bộ của mỗi đơn vị nhận một thư.
@@ -90,8 +90,8 @@ const vi = (daysOf: DaysOf, page = nameProvincePages("vi"), button = nameProvinc
       Ở trang ${page.home}, bấm ${button.openReview} hoặc ${button.beginReviews}. Trả lời trong hạn ghi trên hồ sơ. Thời hạn hiện hành là ${daysOf("province-review")} ngày làm việc.
       Chọn ý kiến rồi bấm ${button.review.approve.act}. Hồ sơ đề nghị cờ của Ủy ban nhân dân cần có điểm, có thể lẻ nửa điểm như 96,5.`,
     "Khối bình xét": lines`
-      Khi đã đủ hồ sơ, ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư. Có kết quả thì mở phiên đó, chọn ${button.signMinutes} trước khi đóng gói bộ hồ sơ.
-      Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản lên. Người thứ hai xác nhận từ trang ${page.home}.`,
+      Khi đã đủ hồ sơ, ở trang ${page.blocs}, khối trưởng hoặc ông/bà chọn ${button.bloc.vote} để bỏ phiếu kín qua thư. Có kết quả thì mở phiên đó, chọn ${button.signMinutes}.
+      Khối đã họp thì chọn ${button.bloc.meeting}, ghi thứ hạng và tải biên bản đã ký lên. Trang đó có sẵn biên bản (Word) để in và ký. Người thứ hai xác nhận từ trang ${page.home}.`,
     "Tặng giấy khen": lines`
       Ở trang ${page.province}, chọn ${button.commend}. Dán danh sách hoặc gửi bảng tính; không cần hồ sơ. Ghi Ông hoặc Bà trước tên người; nếu không, giấy khen đoán theo tên đệm Văn, Thị, hoặc in “Ông (Bà)”.
       Trước khi trình ký, xem ô ${button.issuerCode}: ghi LM thì số in thành 03/QĐ-LM. Tờ trình, thông báo và báo cáo sau đó theo ký hiệu của văn bản ghi nhận gần nhất.
@@ -173,7 +173,7 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       Check and edit the blocs at ${page.blocs}.`,
     "Load earlier years’ awards": lines`
       Once the units are in, upload your register of awards (Excel) at ${page.oldRegister}, which has a template.
-      Choose the award for each wording, press ${button.register.preview}, read the rows that are left out, and press ${button.register.save}.
+      Choose the award for each wording, press ${button.register.preview} and read the rows that are left out. A row with a doubtful remark is saved only if you tick it. Then press ${button.register.save}.
       Another reviewer or the administrator compares it with the register, and confirms from ${page.home}.`,
     Pledges: lines`
       The administrator opens ${page.newCampaign} and presses ${button.launch}. Each unit’s officer gets one email.
@@ -189,8 +189,8 @@ const en = (daysOf: DaysOf, page = nameProvincePages("en"), button = nameProvinc
       At ${page.home}, press ${button.openReview} or ${button.beginReviews}. Answer by the date on the dossier. The current rule allows ${daysOf("province-review")} working days.
       Choose your answer and press ${button.review.approve.act}. A dossier for the People’s Committee’s flag needs a score, which may have a half point, such as 96.5.`,
     "Blocs vote": lines`
-      Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email. Once it has a result, open it and choose ${button.signMinutes} before you pack the bundle.
-      After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the minutes. A second person confirms from ${page.home}.`,
+      Once all dossiers are in, at ${page.blocs}, you or the bloc’s leader choose ${button.bloc.vote} for a secret ballot by email. Once it has a result, open it and choose ${button.signMinutes}.
+      After a meeting, choose ${button.bloc.meeting}, enter the ranks and upload the signed minutes. That page offers minutes in Word, to print and sign. A second person confirms from ${page.home}.`,
     "Grant commendations": lines`
       At ${page.province}, choose ${button.commend}. Paste the names or upload a spreadsheet. No dossier is needed. Put Ông or Bà before a person’s name. Otherwise the certificate guesses from the middle name Văn or Thị, or prints both.
       Before it is signed, check ${button.issuerCode}: LM prints as 03/QĐ-LM. Later submissions, notices and reports follow the last filed paper’s code.
