@@ -32,6 +32,8 @@ export type DataSubject = {
   readonly awards: readonly PastAward[];
   /** The entered awards that do not count, and so are not among `awards`. */
   readonly awardEntries: readonly EarlierAward[];
+  /** The entries behind `awards`. */
+  readonly confirmedEntries: readonly EarlierAward[];
   /** Those whom the person's affiliations name. */
   readonly affiliates: readonly Person[];
   /** The units that name the person as their representative. */

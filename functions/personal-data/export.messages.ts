@@ -50,6 +50,7 @@ export const exportMessages = defineMessages({
       files: "Giấy tờ",
       decision: "Quyết định",
       revokedBy: "Bị hủy bởi",
+      formerNames: "Tên trước khi đính chính",
       correctedName: "Tên sau khi đính chính",
       correctedPosition: "Chức vụ sau khi đính chính",
       correctedPlace: "Đơn vị sau khi đính chính",
@@ -109,6 +110,7 @@ export const exportMessages = defineMessages({
       correctedPlace: "Unit after the correction",
       correctedAward: "Award after the correction",
       revokedBy: "Revoked by",
+      formerNames: "Names before a correction",
     },
   },
 });

@@ -2,6 +2,7 @@ import { earlierAwardMessages } from "#functions/earlier-awards/earlier-awards.m
 import { registryMessages } from "#functions/registry/registry.messages.ts";
 import { AwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { DossierTexts, EveryText, TextField } from "#schemas/nominations/dossier-texts.ts";
 import { Instant, type Language, LocalDate } from "#schemas/primitives.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
@@ -80,11 +81,14 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       correctedPlace: nomination.amendedLine?.place?.to,
       correctedAward: nomination.correction && shortAwardName(nomination.correction.award)[language],
     })),
-    awards: awards.map(({ award, year, citation, revokedBy }) => ({
+    awards: awards.map(({ award, year, citation, revokedBy, formerNames = [], entry }) => ({
       award: nameAward(award, language),
       year: String(year),
       decision: citation,
       revokedBy,
+      // Any other former name may be a colleague's.
+      formerNames: formerNames.flatMap((former) => (former.whose === "own" ? former.name : [])).join("; ") || undefined,
+      ...describeEntryTexts(subject.confirmedEntries.find(({ id }) => id === entry?.id)),
     })),
     awardEntries: subject.awardEntries.map((entry) => ({
       award: nameAward(entry.award, language),
@@ -92,7 +96,7 @@ export function buildExport(subject: DataSubject, language: Language): Export {
       decision: `${entry.number}, ${formatShortDate(entry.date)}, ${entry.issuer}`,
       state: earlierAwardMessages[language].states[entry.state],
       reason: (entry.withdrawn ?? entry.answered)?.reason,
-      text: entry.listed?.remark,
+      ...describeEntryTexts(entry),
       files: entry.files.map((file) => file.name).join("; "),
     })),
   };
@@ -101,6 +105,10 @@ export function buildExport(subject: DataSubject, language: Language): Export {
 /** The type also asks for the label of each text. */
 function describeTexts({ merit, achievements, earlierAwards }: DossierTexts): EveryText & Pick<Entry, TextField> {
   return { merit, achievements, earlierAwards };
+}
+
+function describeEntryTexts(entry: EarlierAward | undefined): Entry {
+  return { correctedPosition: entry?.corrects?.position, merit: entry?.corrects?.merit, text: entry?.listed?.remark };
 }
 
 /** An imported award may have a code that the catalogue lacks. */

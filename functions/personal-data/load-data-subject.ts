@@ -43,6 +43,7 @@ const noRecords = {
   nominations: [],
   awards: [],
   awardEntries: [],
+  confirmedEntries: [],
   affiliates: [],
   represented: [],
   headed: [],
@@ -183,6 +184,10 @@ async function loadNominee(
   const own = owned.filter((nomination) =>
     listClaimants(nomination).some(({ kind, name, namesake }) => kind === "individual" && isSubject(name, namesake)),
   );
+  const ownAwards = awards.filter(
+    ({ nominee, correctedTo, namesake, formerNames }) =>
+      (isSubject(nominee, namesake) && !isAnothersName(nominee, formerNames)) || isSubject(correctedTo, namesake),
+  );
   return {
     ...noRecords,
     key,
@@ -192,10 +197,8 @@ async function loadNominee(
       nomination,
       fileNames: (await nominations.listFiles(nomination.id)).map(({ name }) => name),
     })),
-    awards: awards.filter(
-      ({ nominee, correctedTo, namesake, formerNames }) =>
-        (isSubject(nominee, namesake) && !isAnothersName(nominee, formerNames)) || isSubject(correctedTo, namesake),
-    ),
+    awards: ownAwards,
+    confirmedEntries: entries.filter(({ id }) => ownAwards.some(({ entry }) => entry?.id === id)),
     awardEntries: entries.filter(
       (entry) =>
         entry.state !== "confirmed" && isSubject(entry.nominee, entry.namesake) && !bearsAnothersName(entry, entries),

@@ -15,6 +15,7 @@ import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { anAuthenticator } from "#test/support/an-authenticator.ts";
+import { anEarlierAward } from "#test/support/an-earlier-award.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
@@ -155,6 +156,25 @@ describe("export", () => {
   it("leaves no searched address in the administrator's browser", async () => {
     const { html } = parsePage(await post({ who: "" }));
     expect(html).toMatch(/<form method="post"[^>]* autocomplete="off"/u);
+  });
+
+  it("gives an awardee her corrected post and merit and her own former name, but not a colleague's", async () => {
+    const before = { name: "Y Thuý Cũ" };
+    const wording = { position: "Kế toán trưởng", merit: "Giữ sổ rõ ràng" };
+    const entry = anEarlierAward(1, {
+      state: "confirmed",
+      nominee: "Y Thúy",
+      corrects: { submissionId: anId("t", 1), line: 0, award: "COMMENDATION", before, ...wording },
+      formerNames: [
+        { name: "Y Đồng Nghiệp", whose: "another" },
+        { ...before, whose: "own" },
+      ],
+    });
+    await deps.earlierAwards.save(entry);
+
+    const text = await download({ organisation: "htx-po-ko", nominee: "Y Thúy", namesake: "" }, "text");
+    expect(text).toMatch(/Y Thuý Cũ.*Kế toán trưởng.*Giữ sổ rõ ràng/su);
+    expect(text).not.toContain("Y Đồng Nghiệp");
   });
 
   it("finds a nominee by name and unit, apart from a namesake", async () => {
