@@ -41,9 +41,9 @@ function splitProvince(text: string, provinces: readonly string[]): NameSearch {
   return { name: text, province: undefined };
 }
 
-/** Reads the province in "Liên minh Bắc Giang" or "LMHTX tỉnh Bắc Giang", as `normaliseProvince` spells it. */
+/** Reads the province in "Liên minh HTX, Bắc Giang" or "LMHTX tỉnh Bắc Giang", as `normaliseProvince` spells it. */
 export function parseAllianceProvince(text: string): string | undefined {
-  const place = /^(?:lien minh|lm)(?: ?htx)? (.+)$/u.exec(normaliseUnitName(text))?.[1];
+  const place = /^(?:lien minh|lm)(?:\W*htx)?\W+(.+)$/u.exec(normaliseUnitName(text))?.[1];
   return place === undefined ? undefined : normaliseProvince(place);
 }
 

@@ -103,22 +103,25 @@ describe("searching, in order", { shuffle: false }, () => {
       expect((await search(q, "lan")).text).toContain("Không thấy quyết định nào");
     });
 
-    it.each(["Kon Tum", "tỉnh kontum", "Liên minh HTX tỉnh Kon Tum"])(
-      "offers the province's board for “%s”",
-      async (q) => {
-        const listOffers = async (who: string) =>
-          (await search(q, who)).links
-            .filter(({ text }) => text.includes("đang xét của Kon Tum"))
-            .map(({ href }) => href);
-        expect(await listOffers("admin")).toEqual(["/desk?province=Kon+Tum"]);
-        expect(await listOffers("lan")).toEqual(["/nominations"]);
-        expect(await listOffers("binh")).toEqual([]);
+    it.each([
+      "Kon Tum",
+      "tỉnh kontum",
+      "Liên minh HTX tỉnh Kon Tum",
+      "Liên minh HTX, Kon Tum",
+      "LM-HTX (tỉnh Kon Tum)",
+    ])("offers the province's board for “%s”", async (q) => {
+      const listOffers = async (who: string) =>
+        (await search(q, who)).links
+          .filter(({ text }) => text.includes("đang xét của Kon Tum"))
+          .map(({ href }) => href);
+      expect(await listOffers("admin")).toEqual(["/desk?province=Kon+Tum"]);
+      expect(await listOffers("lan")).toEqual(["/nominations"]);
+      expect(await listOffers("binh")).toEqual([]);
 
-        const { text } = await search(q, "admin");
-        expect(text).toContain("Y Lan");
-        expect(text).not.toContain(searchMessages.vi.none);
-      },
-    );
+      const { text } = await search(q, "admin");
+      expect(text).toContain("Y Lan");
+      expect(text).not.toContain(searchMessages.vi.none);
+    });
 
     it("does not say of an alliance that it has no dossiers", async () => {
       expect((await search("Liên minh Kon Tum")).text).not.toContain(locatedMessages.vi.none);
