@@ -12,6 +12,7 @@ import type { Actor } from "#schemas/nominations/event.ts";
 import { Id } from "#schemas/primitives.ts";
 import type { Organisation, RoleName, Seat } from "#schemas/registry/registry.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 
 export type SenderSeat = Seat & Pick<Extract<Actor, { kind: "person" }>, "personId">;
 
@@ -61,6 +62,19 @@ export const findSenderSeat = async (
   { allianceId }: ProvinceSubmission,
 ): Promise<SenderSeat | undefined> =>
   seats.find(({ organisationId }) => organisationId === allianceId) ?? findSuccessorSeat(deps, seats, allianceId);
+
+/** A merged alliance's reviewer still sees its papers, but their awards have passed to its successor with the units. */
+export async function isStillInCharge(
+  deps: Pick<Deps, "clock" | "registry">,
+  seats: readonly SenderSeat[],
+  submission: ProvinceSubmission,
+): Promise<boolean> {
+  const today = toLocalDate(deps.clock.now());
+  const alliances = await deps.registry.findOrganisations(seats.map(({ organisationId }) => organisationId));
+  const endedIds = alliances.filter(({ until }) => until !== undefined && until < today).map(({ id }) => id);
+  const current = seats.filter(({ organisationId }) => !endedIds.includes(organisationId));
+  return (await findSenderSeat(deps, current, submission)) !== undefined;
+}
 
 /** Loads the submission named in a URL for one of its senders. Throws `NotFound` for anyone else. */
 export async function loadOwnSubmission(

@@ -16,7 +16,7 @@ import { citeAnswer, listGrantedEntries, type SubmissionAnswer } from "#schemas/
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadUnsignedBallots } from "../draw/load-bloc-rankings.ts";
 import { listEmployerIds } from "../paper-entries.rules.ts";
-import type { SenderRequest, SenderSeat, SubmissionWithFiles } from "../sender.ts";
+import { isStillInCharge, type SenderRequest, type SenderSeat, type SubmissionWithFiles } from "../sender.ts";
 import { answerForm, expandTickAll, hasSameNumberAndCode, listOutcomes, type Outcome } from "./answer-form.rules.ts";
 import { answerMessages } from "./answers.messages.ts";
 import { type AnswerDeps, applyAnswer, buildAnswer, startWriteBudget } from "./apply-answer.ts";
@@ -140,7 +140,7 @@ function findScanError(scan: ReturnType<typeof uploadsOfPart>, language: Languag
 
 async function showSettled(
   deps: FollowDeps,
-  { pageContext }: SenderRequest,
+  { pageContext, seats }: SenderRequest,
   { submission, files, seat, units, answers, parts, uploadStatus }: Settled,
   formState?: Pick<AnswerFormProps, "form" | "scanError">,
   status = 200,
@@ -155,11 +155,24 @@ async function showSettled(
   const voided = (await deps.earlierAwards.findMany(grants)).filter((one) => isVoided(one) && !one.replacedBy);
   const unsignedBallots = await loadUnsignedBallots(deps, submission);
   const remaining = await countRemaining(deps, submission, seat);
+  const mayOpenAwards = answers.length > 0 && (await isStillInCharge(deps, seats, submission));
 
   return htmlReply(
     pageContext,
     SettledSubmissionPage,
-    { submission, remaining, files, units, answers, parts, answering, voided, uploadStatus, unsignedBallots },
+    {
+      submission,
+      remaining,
+      files,
+      units,
+      answers,
+      parts,
+      answering,
+      voided,
+      uploadStatus,
+      unsignedBallots,
+      mayOpenAwards,
+    },
     status,
   );
 }

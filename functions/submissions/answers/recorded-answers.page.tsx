@@ -29,10 +29,11 @@ type Props = {
   readonly answers: readonly SubmissionAnswer[];
   readonly units: readonly Organisation[];
   readonly voidedIds: ReadonlySet<string>;
+  readonly mayOpenAwards: boolean;
 };
 
 /** Renders what a paper granted and refused, as it stands after corrections. */
-export function RecordedAnswers({ submission, answers, units, voidedIds }: Props) {
+export function RecordedAnswers({ submission, answers, units, voidedIds, mayOpenAwards }: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
   const messages = answerMessages[language];
@@ -72,7 +73,11 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
           <ul>
             {corrected.map((line) => (
               <li>
-                <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a>
+                {mayOpenAwards ? (
+                  <a href={routes.earlierAward(line.granted?.earlierAwardId ?? "")}>{describe(line)}</a>
+                ) : (
+                  describe(line)
+                )}
                 {line.name !== submission.entries[line.entry]?.name &&
                   ` (${messages.printedAs(submission.entries[line.entry]?.name ?? "")})`}
                 {isProposal && `. ${cite(line.answer)}`}
@@ -125,7 +130,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds }: Props
                     {lineAwardState(line, voidedIds) === "held" &&
                       !isSamePaper(line.answer, paper) &&
                       `(${cite(line.answer)}) `}
-                    {state === "recorded" && !line.hasLeft && (
+                    {mayOpenAwards && state === "recorded" && !line.hasLeft && (
                       <a href={correctionPath(submission, line.entry)}>
                         {messages.correct}
                         <span class="hidden"> – {line.name}</span>

@@ -47,13 +47,15 @@ type Props = SummaryProps &
     readonly answers: readonly SubmissionAnswer[];
     /** The awards of its answers that were refused or withdrawn since. */
     readonly voided: readonly EarlierAward[];
+    /** Whether the viewer may open and correct the awards of its answers. */
+    readonly mayOpenAwards: boolean;
     readonly answering: AnswerFormProps | undefined;
   };
 
 /** Renders a submission that can no longer be changed: sent, being sent, or replaced. */
 export function SettledSubmissionPage(props: Props) {
   const { language } = usePageContext();
-  const { submission, answers, answering } = props;
+  const { submission, answers, answering, mayOpenAwards } = props;
   const { issue, state, kind } = submission;
   const facts = submissionFactMessages[language];
   const voidedIds = new Set(props.voided.map(({ id }) => id));
@@ -76,15 +78,12 @@ export function SettledSubmissionPage(props: Props) {
       {props.voided.length > 0 && (
         <Notice kind="warning" title={facts.voided}>
           <ul class="action">
-            {props.voided.map((entry) => (
-              <li>
-                <a href={routes.earlierAward(entry.id)}>
-                  {labelLine(entry.nominee, { ...entry, kind: entry.nomineeKind }, props.units)}
-                </a>
-              </li>
-            ))}
+            {props.voided.map((entry) => {
+              const label = labelLine(entry.nominee, { ...entry, kind: entry.nomineeKind }, props.units);
+              return <li>{mayOpenAwards ? <a href={routes.earlierAward(entry.id)}>{label}</a> : label}</li>;
+            })}
           </ul>
-          <p>{facts.voidedNext}</p>
+          {mayOpenAwards && <p>{facts.voidedNext}</p>}
         </Notice>
       )}
       <Summary {...props} />
@@ -94,7 +93,7 @@ export function SettledSubmissionPage(props: Props) {
           <Files {...props} part="signed" />
           <SignatureFacts signatures={issue} />
           {certifiedLine !== undefined && <CertificatesLinks {...props} />}
-          <RenumberLink submission={submission} line={certifiedLine} />
+          <RenumberLink submission={submission} line={mayOpenAwards ? certifiedLine : undefined} />
           {issue.minutes.length > 0 && <h2>{facts.minutes}</h2>}
           <Files {...props} part="minutes" />
         </>
