@@ -106,6 +106,7 @@ async function followUpEarlierAwards(deps: ReminderDeps, { findings, attemptEach
   const sent = await attemptEach("Remind of earlier award", entries, async (entry) => {
     const unit = await deps.registry.findOrganisation(entry.organisationId);
     if (!unit) return 0;
+    await deps.earlierAwards.followProvince(entry);
     const record = {
       entry,
       unit,

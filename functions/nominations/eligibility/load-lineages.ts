@@ -30,6 +30,14 @@ export async function loadMergedAlliances(
   return predecessors.flatMap((id) => organisationLineage(id, known));
 }
 
+/** Loads the provinces of the alliances that somebody reviews for, and of those that have merged into them. */
+export async function loadReviewedProvinces(deps: LineageDeps, seats: readonly Seat[]): Promise<string[]> {
+  const reviewed = seats.filter(({ role }) => role === "reviewer").map(({ organisationId }) => organisationId);
+  const alliances = await deps.registry.findOrganisations(reviewed);
+  const merged = await Promise.all(alliances.map((alliance) => loadMergedAlliances(deps, alliance)));
+  return [...alliances, ...merged.flat()].map(({ province }) => province);
+}
+
 /** Finds the seat at the alliance that another one has merged into. */
 export async function findSuccessorSeat<Held extends Seat>(
   deps: LineageDeps,

@@ -9,6 +9,9 @@ import type { NumberChange } from "../nominations/submissions.ts";
 import type { Lagging, Page } from "../paging.ts";
 import type { SeatChangeContext } from "./seat-log.ts";
 
+/** A page that lists waiting entries also reads their units. */
+export const waitingAwardsPerPage = 150;
+
 /** What changes together with the confirmation of a correction. */
 export type CorrectionEffects = {
   readonly replaced: EarlierAward | undefined;
@@ -48,6 +51,10 @@ export type EarlierAwardStore = AwardListStore & {
    */
   readonly listByState: (state: "waiting" | "confirmed") => Lagging<EarlierAward[]>;
   readonly listPageByState: (state: "waiting" | "confirmed", cursor?: string) => Lagging<Page<EarlierAward>>;
+  /** Lists a page of the oldest entries that these provinces are asked to confirm. */
+  readonly listWaitingIn: (provinces: readonly string[], limit: number, cursor?: string) => Lagging<Page<EarlierAward>>;
+  /** Lists a waiting entry under its unit's present province, if that has changed. */
+  readonly followProvince: (entry: Pick<EarlierAward, "id" | "organisationId">) => Promise<void>;
   /** Saves a change that no hash covers, together with the dossier that repeats it. Throws `StaleWrite` on a conflict. */
   readonly saveWithDossier: (entry: EarlierAward, dossier: NominationChange | undefined) => Promise<void>;
   /**

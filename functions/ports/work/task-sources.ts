@@ -52,8 +52,7 @@ export type TaskSources = {
   readonly listPendingProposals: SeatChangeStore["listPending"];
   readonly findEarlierAward: (unitId: string, id: Id) => Promise<EarlierAward | undefined>;
   readonly findEarlierAwardById: EarlierAwardStore["find"];
-  /** Lists the oldest earlier awards that a province is asked to confirm. Of one answer or list, it has only the first. */
-  readonly listWaitingAwards: (province: string, limit: number) => Lagging<EarlierAward[]>;
+  readonly listWaitingAwards: EarlierAwardStore["listWaitingIn"];
   readonly listStalls: StallStore["listBySeverity"];
   /** Lists a unit's nominations that have an unanswered question or request. */
   readonly listQuestionedIds: (ownerId: string) => Promise<Id[]>;

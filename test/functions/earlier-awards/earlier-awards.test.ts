@@ -60,6 +60,10 @@ const obstacles = async (award: AwardCode, organisationId = "htx-po-ko") => {
   return checkEligibility(input, "2022-10-10").map(({ kind }) => kind);
 };
 const waitingFor = async (who: string) => (await listEarlierAwardsToConfirm(deps, signedInAs(who))).items.length;
+const saveUnit = async (fields: Fields) => {
+  const organisations = [{ ...(await deps.registry.findOrganisation("htx-po-ko"))!, ...fields }];
+  await deps.registry.saveEdit({ organisations }, { kind: "corrected", actor: { kind: "system" }, facts: {} });
+};
 
 it("counts three years for the sector's title only when all are confirmed", async () => {
   await send(1, { year: "2019" });
@@ -191,6 +195,11 @@ it("keeps a person's award out of the unit's history, and follows a merger", asy
   );
   expect((await loadEntry(deps, signedInAs("khac"), anId("e", 2))).unit.id).toBe("htx-khac");
   const moved = (await deps.registry.findOrganisation("htx-po-ko"))!;
+  const alliance = (await deps.registry.findOrganisation(signedInAs("binh").seats[0]!.organisationId))!;
+  await deps.registry.saveEdit(
+    { organisations: [{ ...alliance, predecessors: ["lm-kon-tum"] }] },
+    { kind: "corrected", actor: { kind: "system" }, facts: {} },
+  );
   await deps.registry.saveMergerEffects([{ ...moved, province: "Gia Lai" }]);
   expect([await waitingFor("lan"), await waitingFor("binh")]).toEqual([0, 1]);
   await act(2, "binh", "confirm");
@@ -273,7 +282,7 @@ it("keeps the pages of a scan in the order in which they were picked", async () 
   expect((await deps.earlierAwards.find(id))?.files.map(({ batch }) => batch?.index)).toEqual([1, 2, 3]);
 });
 
-it("pages a long queue, and does not say that nothing waits before its end", async () => {
+it("pages a province's long queue, which hides no entry of another province", async () => {
   await send(1);
   const entry = await deps.earlierAwards.find(anId("e", 1));
   for (let number = 2; number <= 151; number += 1)
@@ -283,6 +292,22 @@ it("pages a long queue, and does not say that nothing waits before its end", asy
   const first = await listEarlierAwardsToConfirm(deps, viewer);
   const second = await listEarlierAwardsToConfirm(deps, viewer, first.next);
   expect([first.items.length, second.items.length, second.next]).toEqual([150, 1, undefined]);
-  const ofOtherProvince = parsePage(await listEntries(deps, aSignedInRequest(signedInAs("binh"))));
-  expect(ofOtherProvince.text).toContain("Trang này không có khai báo nào");
+  const ofAuthor = parsePage(
+    await listEntries(deps, aSignedInRequest({ ...viewer, person: signedInAs("hoa").person })),
+  );
+  expect(ofAuthor.text).toContain("Trang này không có khai báo nào");
+
+  await saveUnit({ id: "htx-gia-lai", province: "Gia Lai" });
+  await deps.earlierAwards.save({ ...entry, id: anId("e", 152), organisationId: "htx-gia-lai", version: 0 });
+  expect(await waitingFor("binh")).toBe(1);
+});
+
+it("gives a waiting entry to the reviewer of its unit's corrected province", async () => {
+  await send(1);
+  await saveUnit({ province: "Gia Lai" });
+  await sweepDeadlines(deps);
+
+  const { rows } = await loadTasks(deps, signedInAs("binh"));
+  expect(rows.map(({ href }) => href)).toContain(`/earlier-awards/${anId("e", 1)}`);
+  expect(await Promise.all(["binh", "lan"].map(waitingFor))).toEqual([1, 0]);
 });

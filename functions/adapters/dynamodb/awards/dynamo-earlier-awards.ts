@@ -1,4 +1,8 @@
-import type { CorrectionEffects, EarlierAwardStore } from "#functions/ports/registry/earlier-awards.ts";
+import {
+  type CorrectionEffects,
+  type EarlierAwardStore,
+  waitingAwardsPerPage,
+} from "#functions/ports/registry/earlier-awards.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { isOpenEntry, isVoided } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { earlierAwardDigest } from "#schemas/earlier-awards/earlier-award.rules.ts";
@@ -15,6 +19,7 @@ import type { TableWrite } from "../table-writes.ts";
 import type { WorkTable } from "../work-table.ts";
 import { createAwardListMethods } from "./dynamo-award-lists.ts";
 import { listAwardHistory } from "./dynamo-past-awards.ts";
+import { createProvinceQueueMethods } from "./province-queues.ts";
 import { buildQueueKeys } from "./queue-keys.ts";
 import { buildRegisterKeys } from "./register-keys.ts";
 
@@ -22,8 +27,7 @@ const Owner = EarlierAward.pick({ organisationId: true });
 
 const renumberingKey = (submissionId: string, entryId: string) => rowKey(submissionId, `RENUMBERING#${entryId}`);
 
-/** A page that lists waiting entries also reads their units. */
-const pageSizes = { waiting: 150, confirmed: 200 };
+const pageSizes = { waiting: waitingAwardsPerPage, confirmed: 200 };
 
 const eventKinds = {
   draft: "award-entered",
@@ -36,6 +40,7 @@ const eventKinds = {
 /** Creates the store of entered earlier awards. They are in none of the report sums. */
 export const dynamoEarlierAwards = (table: WorkTable, clock: Clock): EarlierAwardStore => ({
   ...createAwardListMethods(table, clock),
+  ...createProvinceQueueMethods(table),
   find: async (id) => {
     const owner = await table.get(Owner, entryKeys.earlierAwardOwner(id));
     return owner && table.get(EarlierAward, entryKeys.earlierAward(owner.organisationId, id));

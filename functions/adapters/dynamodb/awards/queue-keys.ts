@@ -4,10 +4,12 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import { indexPartitions } from "../index-partitions.ts";
 import { entryKeys } from "../registry/entry-keys.ts";
 
+export const toQueueSortKey = ({ id, entered, sent = entered }: EarlierAward): string => `${sent.at}#${id}`;
+
 /** Builds the attributes that list an entry by its state and, while it waits, under the province that must confirm it. */
 export function buildQueueKeys(entry: EarlierAward, unit: Organisation | undefined): Readonly<Record<string, string>> {
-  const { id, state, source, listed, entered, sent = entered } = entry;
-  const sortKey = `${sent.at}#${id}`;
+  const { state, source, listed } = entry;
+  const sortKey = toQueueSortKey(entry);
   const byState = { queuePK: entryKeys.queueOfEarlierAwards(state), queueSK: sortKey };
   if (state === "confirmed") return byState;
 

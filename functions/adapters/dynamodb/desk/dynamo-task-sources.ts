@@ -117,12 +117,7 @@ export function dynamoTaskSources(table: WorkTable, clock: Clock, ownAlliance: O
     listPendingProposals: dynamoSeatChanges(table).listPending,
     findEarlierAward: (unitId, id) => table.get(EarlierAward, entryKeys.earlierAward(unitId, id)),
     findEarlierAwardById: dynamoEarlierAwards(table, clock).find,
-    listWaitingAwards: (province, limit) =>
-      table.queryAllLagging(
-        EarlierAward,
-        { index: "byPlace", partition: indexPartitions.placeOfWaitingAwards(province) },
-        limit,
-      ),
+    listWaitingAwards: dynamoEarlierAwards(table, clock).listWaitingIn,
     listStalls: dynamoStalls(table).listBySeverity,
     listOpenObjections: (cursor) => listObjectionPage(table, cursor),
     listMissedDrafts: dynamoStalls(table).listMissedDrafts,
