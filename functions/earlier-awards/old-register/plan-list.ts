@@ -1,5 +1,6 @@
 import { createUnitFinder } from "#functions/nominations/awardee-rows/find-units.rules.ts";
 import { markTitles } from "#functions/nominations/awardee-rows/person-cell.rules.ts";
+import { joinRemarks } from "#functions/nominations/awardee-rows/remarks.rules.ts";
 import { listUnitQuestions, mapAnsweredRows } from "#functions/nominations/awardee-rows/unit-questions.rules.ts";
 import { loadMergedAlliances } from "#functions/nominations/eligibility/load-lineages.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -12,7 +13,6 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { checkRows, type LeftOutRow } from "./check-rows.rules.ts";
 import { type Candidate, compareWithRecords } from "./known-rows.ts";
 import { oldRegisterMessages } from "./old-register.messages.ts";
-import { joinRemarks } from "./remarks.rules.ts";
 import { listTicks, shareDoubts, tickField } from "./rows-to-tick.rules.ts";
 
 type PlanDeps = Pick<Deps, "clock" | "earlierAwards" | "hasher" | "nominations" | "registry">;

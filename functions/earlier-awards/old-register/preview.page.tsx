@@ -1,3 +1,4 @@
+import { joinRemarks } from "#functions/nominations/awardee-rows/remarks.rules.ts";
 import { unitQuestionMessages } from "#functions/nominations/awardee-rows/unit-questions.messages.ts";
 import { UnitQuestionField } from "#functions/nominations/awardee-rows/unit-questions.page.tsx";
 import type { UnitQuestion } from "#functions/nominations/awardee-rows/unit-questions.rules.ts";
@@ -14,7 +15,6 @@ import type { Organisation } from "#schemas/registry/registry.ts";
 import type { LeftOutRow, WordingQuestion } from "./check-rows.rules.ts";
 import { ListedAwards } from "./listed-awards.page.tsx";
 import { oldRegisterMessages } from "./old-register.messages.ts";
-import { joinRemarks } from "./remarks.rules.ts";
 import { RowsToTick } from "./rows-to-tick.page.tsx";
 import type { Tick } from "./rows-to-tick.rules.ts";
 import { uploadPath } from "./upload-register.page.tsx";

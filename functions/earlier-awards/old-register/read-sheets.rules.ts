@@ -1,4 +1,5 @@
 import { resolveDittos } from "#functions/nominations/awardee-rows/ditto.rules.ts";
+import { meritHeading } from "#functions/nominations/awardee-rows/remarks.rules.ts";
 import { findHeader } from "#functions/platform/pure/tables/find-header.ts";
 import {
   readRowsByHeader,
@@ -14,7 +15,6 @@ import { maxListedAwards, maxRemarks, maxWrittenChars, type WrittenAward } from 
 import { Line } from "#schemas/primitives.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { collectivesTable, type RegisterColumn, registerTable } from "./register-table.rules.ts";
-import { meritHeading } from "./remarks.rules.ts";
 import { createRemarkLister } from "./row-remarks.rules.ts";
 import { isPeriodHeading, mapHeadingYears, readSheetYear, readStatedYear } from "./sheet-years.rules.ts";
 

@@ -1,10 +1,10 @@
+import { readHeading } from "#functions/nominations/awardee-rows/remarks.rules.ts";
 import { cellText, isFilled } from "#functions/platform/pure/tables/cells.ts";
 import { type Group, readGroup } from "#functions/platform/pure/tables/groups.ts";
 import type { NamedTable, TableRow } from "#schemas/documents/table.ts";
 import type { Remark } from "#schemas/earlier-awards/award-list.ts";
 import { Line } from "#schemas/primitives.ts";
 import { convertLegacyFont } from "#schemas/values/legacy-fonts.ts";
-import { readHeading } from "./remarks.rules.ts";
 import { isPeriodHeading, maxHeadingCells } from "./sheet-years.rules.ts";
 
 /** Without numbering, only a heading of its own kind shows where another one ends. */

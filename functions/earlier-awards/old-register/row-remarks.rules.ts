@@ -1,4 +1,11 @@
 import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
+import {
+  findMarks,
+  findStrayRemarks,
+  isVerdictColumn,
+  putDoubtsFirst,
+  readRemarkCells,
+} from "#functions/nominations/awardee-rows/remarks.rules.ts";
 import { cellText, isFilled } from "#functions/platform/pure/tables/cells.ts";
 import type { Header } from "#functions/platform/pure/tables/find-header.ts";
 import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
@@ -9,7 +16,6 @@ import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { emptyCellText } from "./old-register.messages.ts";
 import { lacksDecisionCode } from "./read-decision.rules.ts";
 import { type RegisterColumn, registerTable } from "./register-table.rules.ts";
-import { findMarks, findStrayRemarks, isVerdictColumn, putDoubtsFirst, readRemarkCells } from "./remarks.rules.ts";
 import { mapRowHeadings } from "./row-headings.rules.ts";
 
 type RegisterRow = SheetDataRow<RegisterColumn>;
@@ -38,11 +44,14 @@ export function createRemarkLister(table: NamedTable, header: RegisterHeader, re
       ...unusual.map((text) => ({ text, isHeading: false, isDoubtful: true })),
       ...findStrayRemarks(registerTable.columns.map((column) => row.text(column))),
       ...findMarks(row.serial, row.text("position")),
-      ...readRemarkCells([
-        ...row.listUnread(),
-        ...(overflow.get(row.number) ?? []).flatMap((below) => listCells(below, header)),
-        ...(comments.get(row.number) ?? []).map(({ text }) => ({ heading: "", text })),
-      ]),
+      ...readRemarkCells(
+        [
+          ...row.listUnread(),
+          ...(overflow.get(row.number) ?? []).flatMap((below) => listCells(below, header)),
+          ...(comments.get(row.number) ?? []).map(({ text }) => ({ heading: "", text })),
+        ],
+        "register",
+      ),
       ...listFootnotes(row),
       ...(headings.get(row.number) ?? []),
     ];

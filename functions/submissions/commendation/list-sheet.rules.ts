@@ -5,7 +5,6 @@ import {
   readTitledName,
   splitPersonCell,
 } from "#functions/nominations/awardee-rows/person-cell.rules.ts";
-import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
 import {
   noteUnusedSalutations,
@@ -26,6 +25,7 @@ import { Line } from "#schemas/primitives.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
 import type { PersonName } from "#schemas/values/person-name.ts";
 import { listSheetText } from "./commendation.messages.ts";
+import { createObjectionFinder } from "./list-remarks.rules.ts";
 
 const columns = ["name", "unit", "position", "merit", "salutation"] as const;
 type SheetColumn = (typeof columns)[number];
@@ -36,7 +36,7 @@ export type ListColumn = Exclude<SheetColumn, "salutation">;
 export type ListRow = Readonly<Record<ListColumn, string>> & {
   readonly at: (column: ListColumn) => string;
   readonly isUnnumbered?: boolean;
-  /** What the sheet says against commending this row. Its line keeps that in square brackets, until she deletes it. */
+  /** What the sheet may say against commending this row. Its line keeps that in square brackets, until she deletes it. */
   readonly objection?: string | undefined;
 };
 
@@ -78,7 +78,8 @@ export function parseListSheet(sheetRows: readonly SheetDataRow<SheetColumn>[]):
   readonly notes: TableNote[];
 } {
   const resolved = resolveDittos(sheetRows);
-  const rows = resolved.map(fromSheetRow);
+  const findObjection = createObjectionFinder(resolved);
+  const rows = resolved.map((row) => ({ ...fromSheetRow(row), objection: findObjection(row) }));
   const salutations = rows.map(({ name }) => readTitledName(splitPersonCell(name).name).salutation);
   return { rows, notes: noteUnusedSalutations(resolved, salutations) };
 }
@@ -93,20 +94,7 @@ function fromSheetRow(row: SheetDataRow<SheetColumn>): ListRow {
     merit: Line.parse(text("merit")),
     at,
     isUnnumbered,
-    objection: findObjection(row),
   });
-}
-
-/** Unlike an old register, a list is still a proposal, so these words say nothing against a row. */
-const proposalWords = /đề nghị|dự kiến|trình|chờ ký/giu;
-
-/** Finds a remark or a group's heading such as "Không đạt". A tick stands for its column's heading. */
-function findObjection({ groups, listUnread }: SheetDataRow<SheetColumn>): string | undefined {
-  const remarks = listUnread().map(({ heading, text }) => (/^[x✓✔v1]$/iu.test(text) ? heading : text));
-  const texts = [...remarks, ...groups.map(({ text }) => text)].map((text) =>
-    Line.parse(text.replaceAll(/[[\]]/gu, " ")),
-  );
-  return texts.find((text) => hintsAtRefusal(text.replaceAll(proposalWords, "…")));
 }
 
 /** A list that was copied from a letter ends each item with a semicolon or a full stop. An initial keeps its own. */

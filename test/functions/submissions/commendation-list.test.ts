@@ -169,8 +169,13 @@ it("keeps its season from being removed, although a list makes no nominations", 
 });
 
 it("shows what it read before drawing, if a column was not understood", async () => {
+  const reply = await upload("Người đại diện,Đơn vị\nY Hòa,HTX Pô Kô\n");
+  expect([reply.status, String(reply.body)]).toEqual([200, expect.stringContaining("Người đại diện")]);
+});
+
+it("stops a line whose unread column may change who is commended", async () => {
   const reply = await upload("Người nhận,Đơn vị\nY Hòa,HTX Pô Kô\n");
-  expect([reply.status, String(reply.body)]).toEqual([200, expect.stringContaining("Người nhận")]);
+  expect([reply.status, String(reply.body)]).toEqual([422, expect.stringContaining("[Người nhận: Y Hòa] HTX Pô Kô")]);
 });
 
 it("refuses the rows under the heading of another award", async () => {

@@ -173,6 +173,14 @@ describe("a sheet's remark", () => {
     ["Ghi chú", "Không đạt", "objection"],
     ["Ghi chú", "Đã rút; [xem lại]", "objection"],
     ["Không đạt", "x", "objection"],
+    ["Ghi chú", "chờ bổ sung", "objection"],
+    ["Ghi chú", "x", "objection"],
+    ["Ghi chú", "Đề nghị bằng khen", "objection"],
+    ["Ý kiến hội đồng", "Để năm sau", "objection"],
+    ["Đạt", "x", "sen|@Lê An|Kế toán"],
+    ["Nữ", "x", "sen|@Lê An|Kế toán"],
+    ["Số điểm", "95", "sen|@Lê An|Kế toán"],
+    ["Hình thức khen thưởng", "Giấy khen", "sen|@Lê An|Kế toán"],
     ["Ghi chú", "Đề nghị giấy khen", "sen|@Lê An|Kế toán"],
     ["Ghi chú", "Khối 1", "sen|@Lê An|Kế toán"],
   ])("under %j, %j gives %s", async (heading, remark, expected) => {
@@ -181,16 +189,16 @@ describe("a sheet's remark", () => {
 
   it("no longer stops its line once she deletes it", async () => {
     const line = formatListLines(await readRemarked("Ghi chú", "Không đạt"), findUnits);
-    expect(read(parse(line.replace("[Không đạt]", "")))).toEqual(["sen|@Lê An|Kế toán"]);
+    expect(read(parse(line.replace("[Ghi chú: Không đạt]", "")))).toEqual(["sen|@Lê An|Kế toán"]);
   });
 
-  it("stops the rows below a heading", async () => {
-    const rows = await readSheet(
-      "STT|Họ và tên|Đơn vị",
-      "1|HTX Sen Vàng|",
-      "II|Không đủ điều kiện|",
-      "1|HTX chè Suối Mơ|",
-    );
+  it("stops a row without the tick that others have", async () => {
+    const rows = await readSheet("STT|Họ và tên|Đơn vị|Đạt", "1|HTX Sen Vàng||x", "2|HTX chè Suối Mơ||");
+    expect(rows.map(({ objection }) => objection)).toEqual([undefined, "Đạt: để trống"]);
+  });
+
+  it.each(["Không đủ điều kiện", "Chờ bổ sung"])("stops the rows below the heading %j", async (heading) => {
+    const rows = await readSheet("STT|Họ và tên|Đơn vị", "1|HTX Sen Vàng|", `II|${heading}|`, "1|HTX chè Suối Mơ|");
     expect(read(rows)).toEqual(["objection"]);
   });
 });

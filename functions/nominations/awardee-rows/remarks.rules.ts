@@ -1,7 +1,7 @@
-import { hintsAtRefusal } from "#functions/nominations/awardee-rows/refusal-words.rules.ts";
 import { findCellProblem } from "#functions/platform/pure/tables/cells.ts";
 import type { Remark } from "#schemas/earlier-awards/award-list.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
+import { hintsAtRefusal } from "./refusal-words.rules.ts";
 
 /*
  * An office has endless ways to note that a row is no award. So these patterns list what is known to be harmless, and
@@ -23,12 +23,21 @@ const consistsOf = (known: RegExp, text: string): boolean =>
 const times = "ngay, thang, nam, dot, lan, dip, nhan dip, ky niem, thanh lap, dai hoi, tong ket, so ket, nhiem ky";
 const occasions = "dot xuat, chuyen de, thuong xuyen, hang nam, thuong nien";
 
-const harmlessRemark = phrases(
+const harmlessRemarks = [
   "ghi chu, ket qua, tinh trang, trang thai, dat, duoc khen, da khen, duoc duyet, da duyet, con hieu luc",
   "da trao, da nhan, da phat, da trao tang, da nhan thuong, ky nhan, da ky, khen thuong, ghi lai, tap the, ca nhan",
   times,
   occasions,
-);
+];
+
+/** A list that is still a proposal may also say so, and name the only award that it proposes. */
+const harmlessRemarkIn = {
+  register: phrases(...harmlessRemarks),
+  proposal: phrases(
+    ...harmlessRemarks,
+    "de nghi, du kien, trinh, da trinh, cho ky, dong y, nhat tri, hinh thuc, khen, tang, giay khen, gk, khoi, cum",
+  ),
+};
 
 const harmlessHeading = phrases(
   "so, theo doi, danh sach, ds, bang, tong hop, th, thong ke, ket qua, phu luc, kem theo, cong tac, du lieu, data",
@@ -59,14 +68,14 @@ export const meritHeading = /\b(?:thanh tich|noi dung|ly do|trich yeu)\b/u;
 const remarkHeading = /\b(?:ghi chu|ket qua|tinh trang|trang thai|thu hoi|huy|khong|chua)\b|^ly do$/u;
 /** These describe the awardee or the paper, and not what became of the award. */
 const factHeading =
-  /\b(?:sinh|gioi tinh|dan toc|que quan|dia chi|dien thoai|sdt|email|ma so|mst|cccd|cmnd|linh vuc|nganh nghe|dai dien|tien thuong|so tien|muc thuong|nguoi ky|to trinh|thanh lap)\b|^(?:nam|nu|huyen|xa|khoi|cum)$|^nam (?!\d)/u;
+  /\b(?:sinh|gioi tinh|dan toc|que quan|dia chi|dien thoai|sdt|email|ma so|mst|cccd|cmnd|linh vuc|nganh nghe|dai dien|tien thuong|so tien|muc thuong|nguoi ky|to trinh|thanh lap|trinh do|diem|xep hang|xep loai)\b|^(?:nam|nu|huyen|xa|khoi|cum)$|^nam (?!\d)/u;
 const verdictHeading = /\b(?:ket qua|dat|duyet|duoc khen)\b/u;
 const negativeHeading = /\b(?:khong|chua)\b/u;
 
 type UnreadCell = { readonly heading: string; readonly text: string };
 
 /** Reads a row's cells in the columns that are not part of an award. */
-export function readRemarkCells(cells: readonly UnreadCell[]): Remark[] {
+export function readRemarkCells(cells: readonly UnreadCell[], source: keyof typeof harmlessRemarkIn): Remark[] {
   return cells.flatMap(({ heading, text }) => {
     const column = normaliseForSearch(heading);
     const isFact = !remarkHeading.test(column) && (meritHeading.test(column) || factHeading.test(column));
@@ -74,7 +83,7 @@ export function readRemarkCells(cells: readonly UnreadCell[]): Remark[] {
 
     const labelled = heading === "" ? text : `${heading}: ${text}`;
     // Under "Đạt", a 0 means no.
-    const isHarmless = /\p{L}/u.test(text) && consistsOf(harmlessRemark, labelled);
+    const isHarmless = /\p{L}/u.test(text) && consistsOf(harmlessRemarkIn[source], labelled);
     return { text: labelled, isHeading: false, isDoubtful: !isHarmless };
   });
 }
