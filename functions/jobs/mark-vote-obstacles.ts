@@ -1,5 +1,5 @@
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
-import { planTimeToVote } from "#functions/nominations/turn/time-to-vote.ts";
+import { planTimeAfterPause } from "#functions/nominations/turn/time-after-pause.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadBallotOnlyIds } from "#functions/votes/bloc-meeting/cancelled-ballots.ts";
 import {
@@ -51,7 +51,7 @@ export function createVoteObstacleMarker(
     if (voteObstacle === wait.voteObstacle && isShareOutOfReach === wait.isShareOutOfReach) return nomination;
     const marked = { ...nomination, wait: { ...wait, voteObstacle, isShareOutOfReach } };
     const isRemoved = stopsHolder(wait) && !stopsHolder(marked.wait);
-    const after = isRemoved ? await planTimeToVote(deps, marked) : marked;
+    const after = isRemoved ? await planTimeAfterPause(deps, marked, "obstacle-removed") : marked;
     return saveEdit(deps, { before: nomination, after, events: [] });
   };
 }

@@ -3,6 +3,7 @@ import { buildMailsForOfficers, buildMailsForRevisers } from "#functions/nominat
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
+import { planTimeAfterPause } from "#functions/nominations/turn/time-after-pause.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadSuccessors } from "#functions/registry/organisations/load-successors.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
@@ -47,7 +48,10 @@ export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nominatio
 /** Pauses a dossier while a mistaken last day can still be cleared, so that nobody is late with it or reminded. */
 async function markUnitEnd(deps: EndedUnitDeps, before: Nomination, hasEnded: boolean): Promise<Nomination> {
   if (hasEnded === (before.wait?.hasUnitEnded ?? false)) return before;
-  return saveEdit(deps, { before, after: withUnitEnd(before, hasEnded), events: [] });
+
+  const marked = withUnitEnd(before, hasEnded);
+  const after = hasEnded ? marked : await planTimeAfterPause(deps, marked, "hold-lifted");
+  return saveEdit(deps, { before, after, events: [] });
 }
 
 function withUnitEnd(nomination: Nomination, hasEnded: boolean): Nomination {

@@ -331,6 +331,20 @@ describe("a unit that is ended while it has open dossiers", () => {
 
     expect((await deps.stage(1, 2)).escalations).toBe(0);
   });
+
+  it("gets time for that correction once its date is cleared", async () => {
+    const { due = "" } = await deps.nomination(1);
+    deps.setNow(due);
+    await editUnit("htx-po-ko", dissolved);
+    deps.setNow(addSeconds(due, 3600));
+    await sweepDeadlines(deps);
+
+    await editUnit("htx-po-ko", { until: "" });
+    await sweepDeadlines(deps);
+
+    const stage = await deps.stage(1, 2);
+    expect([stage.escalations, stage.due > deps.clock.now()]).toEqual([0, true]);
+  });
 });
 
 it("refuses to merge a unit into one that merges into it", async () => {

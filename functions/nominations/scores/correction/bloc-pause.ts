@@ -6,7 +6,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { awaitsVote } from "#schemas/rules/registry/cluster.rules.ts";
 import { saveEdit } from "../../lifecycle/save-nomination.ts";
 import { loadBlocCorrections } from "../../turn/load-bloc-corrections.ts";
-import { planTimeToVote } from "../../turn/time-to-vote.ts";
+import { planTimeAfterPause } from "../../turn/time-after-pause.ts";
 import { awaitsScore, selectTurnFacts, type TurnFacts } from "../../turn/turn.rules.ts";
 
 const pageSize = 250;
@@ -44,6 +44,6 @@ export async function markScorePause(
   if (!awaitsVote(before) || isPausedForScore === before.wait?.isPausedForScore) return before;
 
   const marked = { ...before, wait: { ...before.wait, isPausedForScore } };
-  const after = isPausedForScore ? marked : await planTimeToVote(deps, marked);
+  const after = isPausedForScore ? marked : await planTimeAfterPause(deps, marked, "obstacle-removed");
   return saveEdit(deps, { before, after, events: [] });
 }
