@@ -1,5 +1,6 @@
 import * as providers from "#functions/adapters/providers.ts";
 import { withErrors } from "#functions/platform/forms/form.rules.ts";
+import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -30,6 +31,7 @@ type RowEdit = {
   readonly id: string;
   /** Undefined for a new row. */
   readonly stored: LegalRow | undefined;
+  readonly isRemoved: boolean;
   readonly register: ReturnType<typeof buildLegalRegister>;
   /** The write fails if a concurrent change has taken this number. */
   readonly nextChangeNumber: number;
@@ -54,8 +56,10 @@ async function serveLegalRow(deps: LawDeps, request: LawRequest): Promise<Reply>
   const { method, form } = request;
   const edit = await loadRowEdit(deps, request);
   if (method === "POST" && form.get("action") === "remove") return removeRow(deps, request, edit);
+  if (method === "POST" && edit.isRemoved) return refuseAsRemoved(request, edit);
 
-  if (!edit.stored && !Id.safeParse(edit.id).success) throw new NotFound("The URL names no legal row");
+  const isNew = !edit.isRemoved && Id.safeParse(edit.id).success;
+  if (!edit.stored && !isNew) throw new NotFound("The URL names no legal row");
   if (method === "GET") return showRow(request, edit);
   return saveRow(deps, request, edit);
 }
@@ -70,7 +74,8 @@ async function loadRowEdit({ random, registry }: LawDeps, { params }: LawRequest
   const stored = register.find((row) => row.id === id);
   if (stored && stored.kind !== kind) throw new NotFound("The legal row is of another kind");
 
-  return { kind, id, stored, register, nextChangeNumber: changes.length + 1 };
+  const isRemoved = !stored && changes.some(({ removed }) => removed.includes(id));
+  return { kind, id, stored, isRemoved, register, nextChangeNumber: changes.length + 1 };
 }
 
 function showRow({ pageContext }: LawRequest, { kind, id, stored }: RowEdit): Promise<Reply> {
@@ -81,6 +86,12 @@ function showRow({ pageContext }: LawRequest, { kind, id, stored }: RowEdit): Pr
 async function removeRow(deps: LawDeps, { seat }: LawRequest, { stored, nextChangeNumber }: RowEdit): Promise<Reply> {
   if (stored) await saveChange(deps, seat, { number: nextChangeNumber, saved: [], removed: [stored] });
   return seeOther(savedPath);
+}
+
+function refuseAsRemoved({ pageContext, form }: LawRequest, { kind, id }: RowEdit): Promise<Reply> {
+  const { language } = pageContext;
+  const posted = legalRowForm(language, kind, undefined).parse(form, id).form;
+  return notRecorded(pageContext, savedPath, { form: posted, why: lawMessages[language].alreadyRemoved });
 }
 
 async function saveRow(deps: LawDeps, { pageContext, seat, form }: LawRequest, edit: RowEdit): Promise<Reply> {

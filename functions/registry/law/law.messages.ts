@@ -72,6 +72,7 @@ export const lawMessages = defineMessages({
     save: "Lưu",
     remove: "Xóa nội dung này",
     removed: "Xóa",
+    alreadyRemoved: "Dòng này đã được xóa sau khi ông/bà mở trang.",
     seasons: "Ngoại lệ của từng đợt",
     seasonsHint:
       "Danh hiệu thuộc thẩm quyền của giám đốc hợp tác xã nhưng đợt này vẫn nhận đề nghị của hợp tác xã. Hồ sơ đã lập vẫn được xét tiếp.",
@@ -150,6 +151,7 @@ export const lawMessages = defineMessages({
     save: "Save",
     remove: "Remove this entry",
     removed: "Removed",
+    alreadyRemoved: "This row was removed after you opened the page.",
     seasons: "Exceptions by season",
     seasonsHint:
       "Titles that a cooperative’s director grants, but for which the season still accepts its nominations. Nominations already started continue.",

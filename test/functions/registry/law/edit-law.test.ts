@@ -114,6 +114,18 @@ it("applies a salary and a multiple from their first day, once, and logs them", 
   expect(legalTermsOn("MEDAL_COOP", "2026-10-01", await loadRegister()).prizeDong).toEqual({});
 });
 
+it("does not bring back a removed row, and returns what was typed into it", async () => {
+  const id = anId("r", 3);
+  const text = { ...decree, number: "999/2027/NĐ-CP", from: "01/10/2027", supersede: "yes" };
+  expect((await post("basis", id, text)).status).toBe(303);
+  await post("basis", id, { action: "remove" });
+
+  const late = await post("basis", id, { ...text, title: "Nghị định sửa muộn" });
+
+  expect([late.status, late.html]).toEqual([409, expect.stringContaining("Nghị định sửa muộn")]);
+  expect((await loadRegister()).map((row) => row.id)).not.toContain(id);
+});
+
 it("cites the texts of 2026 once they are confirmed, but not in what was signed before", async () => {
   const basesOf = async (decision: Decision) =>
     (
