@@ -4,7 +4,8 @@ import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
-import { maxSubmissionEntries, type ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { LocalDate } from "#schemas/primitives.ts";
+import { maxSubmissionEntries, ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";
@@ -35,7 +36,7 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
   const props = { ...overview, backUrl };
 
   const group = chooseGroup(overview.groups, request);
-  if (!group && request.method === "POST") return notRecorded(pageContext, pagePathname(pageContext));
+  if (!group && request.method === "POST") return refuseLateDraw(request, toLocalDate(deps.clock.now()));
   if (!group) return htmlReply(pageContext, SubmissionsPage, props);
 
   const { alliance, season, kind, awaiting } = group;
@@ -56,6 +57,12 @@ export async function prepareSubmission(deps: DrawDeps, request: SenderRequest):
       SubmissionsPage({ ...props, preparing: { group, form }, isChosen: group.season.id === query.get("season") }),
     save: (values) => drawSubmission(deps, request, group, values),
   });
+}
+
+function refuseLateDraw({ pageContext, query, form }: SenderRequest, today: LocalDate): Promise<Reply> {
+  const kind = ProvinceSubmission.shape.kind.safeParse(query.get("kind")).data;
+  const posted = prepareForm(pageContext.language, [], today, { kind }).parse(form);
+  return notRecorded(pageContext, pagePathname(pageContext), { form: posted });
 }
 
 /** Finds the group that the URL names. Only a page that is shown may fall back to another; a POST may not. */

@@ -46,7 +46,8 @@ export async function checkScores(deps: DepsFrom<typeof dependencies>, request: 
 
     if (sheet && isForCurrentVersion(link, nomination) && sumScoreColumn(sheet.lines, "checked") !== undefined) {
       const tooLate = method === "POST" && !repeatsCheck(form, sheet);
-      return htmlReply(pageContext, ScoresCheckedPage, { nomination, sheet, tooLate }, tooLate ? 409 : 200);
+      const late = tooLate ? crossCheckForm(pageContext.language, sheet.lines).parse(form) : undefined;
+      return htmlReply(pageContext, ScoresCheckedPage, { nomination, sheet, late }, tooLate ? 409 : 200);
     }
     if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
     if (!sheet || !isForCurrentVersion(link, nomination)) return showDeadLink(deps, pageContext, "new-version");

@@ -1,5 +1,6 @@
 import { Beside } from "#functions/platform/components/documents/document-viewer.tsx";
 import { TooLateNotice } from "#functions/platform/components/forms/kept-input.tsx";
+import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -103,13 +104,17 @@ function CheckedRow({ form, line, number }: RowProps) {
 export function ScoresCheckedPage({
   nomination,
   sheet,
-  tooLate,
-}: Pick<Props, "nomination" | "sheet"> & { readonly tooLate: boolean }) {
+  late,
+}: Pick<Props, "nomination" | "sheet"> & { readonly late: FormState | undefined }) {
   const { language } = usePageContext();
   const messages = scoreMessages[language].check;
   return (
     <Layout title={messages.doneTitle} width="board">
-      {tooLate && <TooLateNotice />}
+      {late && (
+        <TooLateNotice>
+          <UnsavedInput form={late} />
+        </TooLateNotice>
+      )}
       <Notice kind="done" title={messages.doneTitle}>
         <p>{messages.done}</p>
       </Notice>

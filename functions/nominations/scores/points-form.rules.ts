@@ -45,13 +45,17 @@ export function pointsFields(language: Language, lines: readonly ScoreLine[], co
       [
         `points-${id}`,
         criterionPointsField(language, {
+          section: name,
           label: columns[column],
           most,
           missing: errors.missing(name),
           error: errors.most(name, most),
         }),
       ],
-      [`reason-${id}`, field.optional(field.prose({ label: reason, maxChars: maxScoreTextChars.reason, rows: 2 }))],
+      [
+        `reason-${id}`,
+        field.optional(field.prose({ section: name, label: reason, maxChars: maxScoreTextChars.reason, rows: 2 })),
+      ],
     ]),
   );
 }

@@ -64,7 +64,7 @@ export async function answerObjections(
     return htmlReply(pageContext, AnswerObjectionsPage, { ...props, form: refused }, 422);
   }
   // The text must not appear in the form, which is now for another objection.
-  return htmlReply(pageContext, AnswerObjectionsPage, { ...(await loadProps()), isTooLate: true }, 409);
+  return htmlReply(pageContext, AnswerObjectionsPage, { ...(await loadProps()), late: parsed }, 409);
 }
 
 export const handler = page({

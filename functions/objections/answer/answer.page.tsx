@@ -4,6 +4,7 @@ import { ObjectionList } from "#functions/nominations/dossier/view/questions.pag
 import { ButtonLink } from "#functions/platform/components/forms/button.tsx";
 import { ConfirmStep } from "#functions/platform/components/forms/confirm-step.tsx";
 import { TooLateNotice } from "#functions/platform/components/forms/kept-input.tsx";
+import { UnsavedInput } from "#functions/platform/components/forms/unsaved-input.tsx";
 import { Layout, PageHead } from "#functions/platform/components/layout.tsx";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
@@ -25,8 +26,8 @@ type Props = {
   readonly open: readonly Objection[];
   readonly answered: readonly AnsweredObjection[];
   readonly form: StateOf<typeof objectionAnswerForm>;
-  /** The posted answer was not recorded, because the objection has another one. */
-  readonly isTooLate?: boolean;
+  /** The posted answer, if it was not recorded because the objection has another one. */
+  readonly late?: StateOf<typeof objectionAnswerForm>;
 };
 
 /** Renders the oldest unanswered objections with the answer form, followed by the answered objections. */
@@ -39,7 +40,11 @@ export function AnswerObjectionsPage(props: Props) {
   return (
     <Layout title={messages.title}>
       <FormProblems form={props.form} />
-      {props.isTooLate === true && <TooLateNotice />}
+      {props.late && (
+        <TooLateNotice>
+          <UnsavedInput form={props.late} />
+        </TooLateNotice>
+      )}
       {!first && (
         <Notice kind="done" title={messages.none}>
           <p>{messages.noneNext}</p>

@@ -5,12 +5,12 @@ import type { AwaitedApproval } from "#schemas/work/awaited-approval.ts";
 import type { Escalation } from "#schemas/work/escalation.ts";
 import type { BatchPosition, Lagging, Page } from "../paging.ts";
 
+export type EscalationsChange = (stored: readonly Escalation[]) => readonly Escalation[];
+
 /**
  * Stores which open nominations are stalled, and why. The sweep precomputes this so that pages read only what they
  * show.
  */
-export type EscalationsChange = (stored: readonly Escalation[]) => readonly Escalation[];
-
 export type StallStore = {
   /** Lists one page of stalls, most severe first. */
   readonly listBySeverity: (limit: number, cursor?: string) => Lagging<Page<Stall>>;

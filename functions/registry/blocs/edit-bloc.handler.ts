@@ -56,7 +56,7 @@ async function serveBloc(deps: EditDeps, request: BlocRequest): Promise<Reply> {
 
   const blocYear = await loadBlocYear(deps, alliance.id, parseBlocYear(params.year));
   const before = blocYear.blocs.find(({ id }) => id === params.bloc);
-  if (!before && params.bloc !== "new") return answerForDissolved(deps, request, blocYear);
+  if (!before && params.bloc !== "new") return answerForDissolved(deps, request, alliance, blocYear);
 
   const members = await loadMembers(deps, before);
   const added = await findTypedUnits(deps, alliance, method === "POST" ? form.get("added") : "");
@@ -76,6 +76,7 @@ async function serveBloc(deps: EditDeps, request: BlocRequest): Promise<Reply> {
 async function answerForDissolved(
   { registry }: EditDeps,
   { pageContext, method, form, params }: BlocRequest,
+  alliance: Organisation,
   blocYear: BlocYear,
 ): Promise<Reply> {
   const { allianceId, year } = blocYear;
@@ -84,7 +85,10 @@ async function answerForDissolved(
     throw new NotFound(`Alliance ${allianceId} has no such bloc in ${year}`);
 
   const isEdit = method === "POST" && !form.has("dissolve");
-  return isEdit ? notRecorded(pageContext, blocsPath(blocYear)) : seeOther(blocsPath(blocYear));
+  if (!isEdit) return seeOther(blocsPath(blocYear));
+  return notRecorded(pageContext, blocsPath(blocYear), {
+    form: blocForm(pageContext.language, alliance, []).parse(form),
+  });
 }
 
 async function loadMembers({ registry }: EditDeps, bloc: Cluster | undefined): Promise<Organisation[]> {

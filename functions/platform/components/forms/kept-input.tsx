@@ -1,3 +1,4 @@
+import type { Child } from "hono/jsx";
 import { formMessages } from "../../forms/form.messages.ts";
 import { type KeptInput, listTypedTexts, toCarriedFields } from "../../forms/kept-input.rules.ts";
 import { Notice } from "../notice.tsx";
@@ -34,13 +35,13 @@ export function TypedTexts({ form }: TypedTextsProps) {
   );
 }
 
-/** Says that a different answer was recorded first, and shows the posted one for comparison. */
-export function TooLateNotice() {
+/** Says that a different answer was recorded first, and shows the posted one for comparison, or else its children. */
+export function TooLateNotice({ children }: { readonly children?: Child }) {
   const { language, postedForm } = usePageContext();
   return (
     <Notice kind="warning" title={formMessages[language].tooLateTitle}>
       <p>{formMessages[language].tooLate}</p>
-      <TypedTexts form={postedForm} />
+      {children ?? <TypedTexts form={postedForm} />}
     </Notice>
   );
 }

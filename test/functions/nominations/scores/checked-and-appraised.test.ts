@@ -130,6 +130,12 @@ it("takes half points from each scorer, and writes them with a comma", async () 
   expect(await deps.nomination(1)).toMatchObject({ appraisedScore: 85.5, ownScore: 97.5 });
 });
 
+it("gives late points back under their criteria", async () => {
+  await deps.nominate(1, scoredNomination);
+  await crossCheck(1, pointsForm("60", "40"));
+  expect((await crossCheck(1, pointsForm("59", "40"))).page).toMatch(/Thành lập mới – [^<]+<\/dt>.{0,80}>59</su);
+});
+
 it("reminds a checker who has not answered once, on the working day before the deadline", async () => {
   deps.setNow("2022-10-10T03:00:00.000Z");
   await deps.nominate(3, scoredNomination);

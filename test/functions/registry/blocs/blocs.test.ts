@@ -143,6 +143,15 @@ it("lets the reviewer correct a bloc, and refuses a mistake at its field", async
   expect((await listBlocs()).map(({ name }) => name)).toEqual(["Khối mới", "Khối thi đua số 2"]);
 });
 
+it("gives a dissolved bloc's late name back under its label", async () => {
+  deps = await blocFixture({ blocs: twoBlocs });
+  const bloc = twoBlocs[0]!.id;
+  await edit({ dissolve: "yes" }, bloc);
+
+  const request = deps.request("lan", `/blocs/2022/${bloc}`, { name: "Khối đổi tên" }, { year: "2022", bloc });
+  expect(parsePage(await editBloc(deps, request)).text).toMatch(/Tên khối\s*Khối đổi tên/u);
+});
+
 it("copies last year's blocs once, without the units that have ended", async () => {
   deps = await blocFixture({ blocs: twoBlocs });
   const ended = { ...(await deps.registry.findOrganisation("mau-1"))!, until: "2022-06-30" };

@@ -183,6 +183,12 @@ describe("prize money", () => {
     expect((await post({ lines, collectivePrizeDong: await readAmount(query) }, { query })).id).toBe(id);
   });
 
+  it("is given back under its label if no dossier waits any more", async () => {
+    const query = `?alliance=lm-kon-tum&season=${aProvincialSeason().id}&kind=decision`;
+    const { status, text } = await post({ collectivePrizeDong: "500k" }, { query });
+    expect([status, text]).toEqual([409, expect.stringMatching(/mỗi tập thể \(đồng\)\s*500k/u)]);
+  });
+
   it("is on a decision that is drawn from dossiers, also when that is drawn again", async () => {
     const listed = anId("n", 1);
     const nominee = { kind: "collective", name: "HTX Pô Kô", organisationId: "htx-po-ko" } as const;
