@@ -109,8 +109,8 @@ async function planCouncilVote(
 
 /**
  * The objection period starts once, when the desk begins appraising a nomination that a council will vote on. This
- * follows State awards, whose nominees are published for ten working days before the council meets (98/2023/NĐ-CP,
- * Art. 46).
+ * follows State awards, whose nominees are published for ten working days before the council meets (98/2023/NĐ-CP, Art.
+ * 46).
  */
 async function planPublication(
   { clock, registry }: Pick<Deps, "clock" | "registry">,

@@ -53,8 +53,8 @@ import { getSubmissionMessages } from "./submission.messages.ts";
 type IssueDeps = FinishDeps & RedrawDeps & Pick<Deps, "checkSignedCopy" | "files" | "sessions" | "uploadInbox">;
 
 /**
- * Handles one submission: shows it, opens one of its files (`?file=`), edits its uploads (`remove`, `finish`), discards it
- * (`discard`) or issues it (`how`). A sent one takes answers. Idempotent: a repeated POST finishes an interrupted
+ * Handles one submission: shows it, opens one of its files (`?file=`), edits its uploads (`remove`, `finish`), discards
+ * it (`discard`) or issues it (`how`). A sent one takes answers. Idempotent: a repeated POST finishes an interrupted
  * issue.
  */
 export function issueSubmission(deps: IssueDeps, request: SenderRequest): Promise<Reply> {

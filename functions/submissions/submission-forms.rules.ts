@@ -41,8 +41,8 @@ export const suggestDate = (draft: ProvinceSubmission | undefined, today: LocalD
   draft && !isBlankPaper(draft) ? draft.date : today;
 
 /**
- * The number, code, date and signer, which every paper has, and a decision's prizes and rules. An empty number draws a blank
- * paper, whose date is today whatever its field holds.
+ * The number, code, date and signer, which every paper has, and a decision's prizes and rules. An empty number draws a
+ * blank paper, whose date is today whatever its field holds.
  */
 export function headingFields(language: Language, today: LocalDate, paper: Paper) {
   const messages = getSubmissionMessages(language, paper.kind).prepare;

@@ -37,7 +37,8 @@ export const EarlierAward = z.object({
   source: z.object({ submissionId: Id, answerId: Id, isFirst: z.boolean() }).optional(),
   /**
    * Set if it was loaded from an office's old register, without a scan. `sheet` and `row` are its place there,
-   * `wording` is what the register calls the award, `remark` has its remarks and headings there, and `isFirst` is as in `source`.
+   * `wording` is what the register calls the award, `remark` has its remarks and headings there, and `isFirst` is as in
+   * `source`.
    */
   listed: z
     .object({

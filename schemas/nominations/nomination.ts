@@ -186,8 +186,8 @@ export const Nomination = z.object({
   /** The province's submission that lists it. */
   provinceSubmission: SubmissionReference.optional(),
   /**
-   * The corrected number and date of that submission. No hash covers this copy, so `verify` compares it with the
-   * chain. Read it through `citeProvinceSubmission`.
+   * The corrected number and date of that submission. No hash covers this copy, so `verify` compares it with the chain.
+   * Read it through `citeProvinceSubmission`.
    */
   renumbered: NumberAndDate.extend({ revision: PositiveInt }).optional(),
   grantorAnswer: GrantorAnswer.optional(),

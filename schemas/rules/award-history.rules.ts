@@ -53,7 +53,8 @@ export function isTeamAward(past: PastAward, unitNames: readonly string[]): bool
 /**
  * Selects a nominee's awards from those of its organisation, newest first: an individual's by name and `namesake` mark,
  * and for a collective all that were not granted to a person in it. `names` are the organisation's names over time.
- * Revoked awards are included, marked as such, and must not be counted. Eligibility and the checks for duplicates use it.
+ * Revoked awards are included, marked as such, and must not be counted. Eligibility and the checks for duplicates use
+ * it.
  */
 export function selectNomineeAwards(
   nominee: Pick<Candidate, "kind" | "name" | "namesake">,

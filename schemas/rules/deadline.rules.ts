@@ -166,7 +166,8 @@ export const countDueReminders = ({ reminders }: Pick<DeadlineFacts, "reminders"
 
 /**
  * The day from which a seat's reminders count, given each holder's first day. A successor's thus begin afresh, and the
- * earliest keeps a colleague who stays from getting a fourth. The deadline never follows, or a hand-over would buy time.
+ * earliest keeps a colleague who stays from getting a fourth. The deadline never follows, or a hand-over would buy
+ * time.
  */
 export const findHeldSince = (firstDays: readonly LocalDate[] = []): LocalDate | undefined => firstDays.toSorted()[0];
 

@@ -30,8 +30,8 @@ export const withoutStaffWords = (name: string): string => name.normalize("NFC")
 const splitClauses = (name: string): string[] => withoutStaffWords(name).split(/ ?[,(–] ?| - /u);
 
 /**
- * Whether a collective's name is that of a team within the unit that has had `unitNames`. Teams have names of any
- * kind, so the test is for the unit: one of its names, or another wording that begins with its kind, such as "HTX".
+ * Whether a collective's name is that of a team within the unit that has had `unitNames`. Teams have names of any kind,
+ * so the test is for the unit: one of its names, or another wording that begins with its kind, such as "HTX".
  */
 export function isTeamName(name: string, unitNames: readonly string[]): boolean {
   const knownNames = unitNames.map(normaliseUnitName);

@@ -133,8 +133,8 @@ export const ProvinceSubmission = z.object({
   /** The correction that awaits a second person from the `asked` seat. A decision's waits as a line's correction. */
   renumbering: Renumbering.extend({ asked: Seat }).optional(),
   /**
-   * The last confirmed correction. `number`, `issuerCode` and `date` stay as filed, because the dossiers' chains hash them. Read it
-   * through `getStandingNumber`.
+   * The last confirmed correction. `number`, `issuerCode` and `date` stay as filed, because the dossiers' chains hash
+   * them. Read it through `getStandingNumber`.
    */
   renumbered: Renumbering.extend({
     confirmed: z.object({ by: Account, as: Actor, at: Instant }),

@@ -3,8 +3,8 @@ import { Instant, Slug } from "../primitives.ts";
 import { RoleName } from "../registry/registry.ts";
 
 /**
- * A pointer to a record whose work is late, or is the desk's or the administrators'. It lets a page find that
- * work without a query for each type of record.
+ * A pointer to a record whose work is late, or is the desk's or the administrators'. It lets a page find that work
+ * without a query for each type of record.
  */
 export const Escalation = z.object({
   type: z.enum(["dossier", "decision", "replacement", "join", "earlierAward", "objection"]),

@@ -28,8 +28,8 @@ export async function finishCorrectedPaper(deps: RecordDeps & FinishDeps, id: Id
 }
 
 /**
- * Confirms the lines of a correction whose decision has its new number already. Some may be left for another
- * call. A correction that its confirmer can no longer confirm stays somebody else's task.
+ * Confirms the lines of a correction whose decision has its new number already. Some may be left for another call. A
+ * correction that its confirmer can no longer confirm stays somebody else's task.
  */
 export function finishCorrection(
   deps: RecordDeps,

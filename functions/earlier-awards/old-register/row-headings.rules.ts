@@ -17,8 +17,8 @@ const defaultTabName = /^(?:sheet|trang[ _]tính)? ?\d*$/iu;
 const total = /^(?:tổng|cộng)(?!\p{L})/iu;
 
 /**
- * Maps the number of each award's row to the tab, titles and headings that it stands under, nearest first. Any
- * short row counts as a heading, even a hidden one: a needless question costs less than a missed "Đã thu hồi".
+ * Maps the number of each award's row to the tab, titles and headings that it stands under, nearest first. Any short
+ * row counts as a heading, even a hidden one: a needless question costs less than a missed "Đã thu hồi".
  */
 export function mapRowHeadings(
   table: NamedTable,

@@ -21,7 +21,8 @@ const actor = { kind: "system" } as const;
 
 /**
  * A unit that has ended cannot correct a returned dossier, so its successor takes it, or else it ends. A dossier that
- * is being considered goes on, and its judges see that the unit has ended. Returns the nomination as stored. Idempotent.
+ * is being considered goes on, and its judges see that the unit has ended. Returns the nomination as stored.
+ * Idempotent.
  */
 export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nomination): Promise<Nomination> {
   // A press of Submit from the unit's last day still counts.

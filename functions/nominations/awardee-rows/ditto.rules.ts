@@ -4,8 +4,8 @@ import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-heade
 export const isDitto = (text: string): boolean => findCellProblem(text) === "ditto";
 
 /**
- * Replaces each ditto mark with the cell directly above it. The mark stays below an empty cell, a heading, or a row that
- * is hidden or struck out.
+ * Replaces each ditto mark with the cell directly above it. The mark stays below an empty cell, a heading, or a row
+ * that is hidden or struck out.
  */
 export function resolveDittos<Column extends string>(rows: readonly SheetDataRow<Column>[]): SheetDataRow<Column>[] {
   const resolved: SheetDataRow<Column>[] = [];

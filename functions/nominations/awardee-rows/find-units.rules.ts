@@ -69,8 +69,8 @@ const maxNearestUnits = 5;
 const listWords = (name: string): string[] => toSearchWords(abbreviateUnitName(name));
 
 /**
- * Finds the units that share the rarest words of an unknown name, best first. A shared kind or trade is not enough. With
- * `needsAllWords`, a unit must have every word.
+ * Finds the units that share the rarest words of an unknown name, best first. A shared kind or trade is not enough.
+ * With `needsAllWords`, a unit must have every word.
  */
 export function createNearestFinder(
   units: readonly Organisation[],

@@ -53,8 +53,8 @@ type EditContext = {
 };
 
 /**
- * Parses `move={id}&to={page}`, `turn={id}&to={degrees}`, `restore={id}` or what `parseBasicEdit` takes into an edit; undefined when
- * nothing changes, as on a repeated request.
+ * Parses `move={id}&to={page}`, `turn={id}&to={degrees}`, `restore={id}` or what `parseBasicEdit` takes into an edit;
+ * undefined when nothing changes, as on a repeated request.
  */
 export function parseFileEdit(
   form: URLSearchParams,
@@ -79,9 +79,9 @@ export const listRemovedIds = (form: URLSearchParams, edit: FileEdit | undefined
 export const isBasicEdit = (form: URLSearchParams): boolean => form.has("remove") || form.has("finish");
 
 /**
- * Parses the edits that every page with uploads takes: `remove={id}`, and `finish={id}` for the unfinished version
- * that has this page. With `keep=old`, that drops the version instead. A removed file keeps its record, because
- * earlier versions of a dossier show it.
+ * Parses the edits that every page with uploads takes: `remove={id}`, and `finish={id}` for the unfinished version that
+ * has this page. With `keep=old`, that drops the version instead. A removed file keeps its record, because earlier
+ * versions of a dossier show it.
  */
 export function parseBasicEdit(form: URLSearchParams, files: readonly DossierFile[]): FileEdit | undefined {
   const file = files.find(({ id }) => id === (form.get("remove") ?? form.get("finish")));

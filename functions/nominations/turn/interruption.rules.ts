@@ -122,8 +122,8 @@ export function describeBlockedDecision({ openedAt }: Decision): Interruption {
 }
 
 /**
- * A cluster's leader has no task while no flag is left for a dossier, or too few members may vote on it. The desk
- * must remove the obstacle or end the dossier, by the stage's deadline. The sweep moves a bloc's dossier to its reviewer.
+ * A cluster's leader has no task while no flag is left for a dossier, or too few members may vote on it. The desk must
+ * remove the obstacle or end the dossier, by the stage's deadline. The sweep moves a bloc's dossier to its reviewer.
  */
 export function findVoteObstacle(
   nomination: ListedNomination,

@@ -37,8 +37,8 @@ const maxPartBytes = maxDossierFileBytes;
 const maxPartFiles = 150;
 
 /**
- * Packs the next part of a sent proposal's bundle as a ZIP file in S3, or its first part again, which replaces them all.
- * The form numbers the `part` or the `repacking`, so a repeated request packs nothing.
+ * Packs the next part of a sent proposal's bundle as a ZIP file in S3, or its first part again, which replaces them
+ * all. The form numbers the `part` or the `repacking`, so a repeated request packs nothing.
  */
 export async function packBundle(
   deps: BundleDeps,

@@ -75,8 +75,8 @@ export function listRegisterAwards(
 }
 
 /**
- * A registry file, an old register or the unit itself may list a grant before its paper is recorded, with the unit's name
- * in any wording. A registry file may give no number.
+ * A registry file, an old register or the unit itself may list a grant before its paper is recorded, with the unit's
+ * name in any wording. A registry file may give no number.
  */
 function standsForGrant(row: RegisterRow, grant: OutsideGrant, unit: Organisation | undefined): boolean {
   const { name, paper } = awardRowStanding(row);

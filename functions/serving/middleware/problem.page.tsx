@@ -36,8 +36,8 @@ type Props = {
 };
 
 /**
- * The error page: what happened, what was saved, what to do next and whom to contact. It shows no record. A
- * submission is shown back, and can be sent again after a failure on our side.
+ * The error page: what happened, what was saved, what to do next and whom to contact. It shows no record. A submission
+ * is shown back, and can be sent again after a failure on our side.
  */
 export function ProblemPage({ problem, input, loss }: Props) {
   const { language } = usePageContext();

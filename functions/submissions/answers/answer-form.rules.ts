@@ -143,8 +143,8 @@ export const listOutcomes = ({ entries }: ProvinceSubmission, values: AnswerValu
   });
 
 /**
- * `0614/qd-ubnd` and `614` are `614/QĐ-UBND`. A grantor numbers its decisions apart from its letters, and several bodies
- * may answer one proposal, so `614/UBND-NC` is another paper.
+ * `0614/qd-ubnd` and `614` are `614/QĐ-UBND`. A grantor numbers its decisions apart from its letters, and several
+ * bodies may answer one proposal, so `614/UBND-NC` is another paper.
  */
 export function hasSameNumberAndCode(answer: NumberAndDate, other: NumberAndDate): boolean {
   const toCode = ({ number }: NumberAndDate) => normaliseForSearch(number).replaceAll(/^\D+|[\d\s]/gu, "");

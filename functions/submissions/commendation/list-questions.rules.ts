@@ -32,8 +32,8 @@ function listOutsiderAnswers(kinds: readonly (NomineeKind | undefined)[]): Outsi
 }
 
 /**
- * Writes the form's answers into their rows, which are then numbered as the lines that come back. Returns the same array
- * if nothing is answered.
+ * Writes the form's answers into their rows, which are then numbered as the lines that come back. Returns the same
+ * array if nothing is answered.
  */
 export function answerListQuestions(
   rows: readonly ListRow[],

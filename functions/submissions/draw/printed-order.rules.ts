@@ -5,8 +5,9 @@ import type { SubmissionEntry } from "#schemas/submissions/province-submission.t
 import { compareNominees, compareUnitNames } from "#schemas/values/name-order.ts";
 
 /*
- * `sortAsPrinted` decides the order of a paper's rows when it is drawn. After that only the paper itself counts, because
- * ranks change and older papers store their entries in another order. `arrangeAsPrinted` reads the order back from it.
+ * `sortAsPrinted` decides the order of a paper's rows when it is drawn. After that only the paper itself counts,
+ * because ranks change and older papers store their entries in another order. `arrangeAsPrinted` reads the order back
+ * from it.
  */
 
 /** A nominee's place in its bloc, and the minutes that record it. */

@@ -35,8 +35,8 @@ export async function downloadWordPaper(deps: RedrawDeps, submission: ProvinceSu
 }
 
 /**
- * Draws a blank decision's certificates again with its number, code and date, and returns the paper with them. They get a key
- * of their own, because the paper may yet fail to be saved.
+ * Draws a blank decision's certificates again with its number, code and date, and returns the paper with them. They get
+ * a key of their own, because the paper may yet fail to be saved.
  */
 export async function redrawCertificates(deps: RedrawDeps, numbered: ProvinceSubmission): Promise<ProvinceSubmission> {
   const { id, date, certificateSheets } = numbered;

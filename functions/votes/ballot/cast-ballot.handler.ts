@@ -184,8 +184,8 @@ async function serveBallotState(deps: BallotDeps, request: LinkRequest, link: Li
   const state = await loadBallotState(deps, link, query);
   if (method === "GET") return htmlReply(pageContext, BallotStatePage, state);
 
-  // The counted ballot's seed has led to its receipt, so any other seed is a second ballot. Without a seed, a member who
-  // has voted may only have pressed twice, and must not read that her ballot does not count.
+  // The counted ballot's seed has led to its receipt, so any other seed is a second ballot. Without a seed, a member
+  // who has voted may only have pressed twice, and must not read that her ballot does not count.
   const isSecondBallot = step === "cast" && readSeed(request) !== undefined;
   const isBallotLost = outcome === "already-cast" ? isSecondBallot : ballotSteps.includes(step);
   return htmlReply(pageContext, BallotStatePage, { ...state, refused: isBallotLost ? "ballot" : undefined }, 409);

@@ -15,8 +15,7 @@ type Props = {
 };
 
 /**
- * Renders the published votes of each round and nominee in shuffled order. Omits them where they would reveal a
- * ballot.
+ * Renders the published votes of each round and nominee in shuffled order. Omits them where they would reveal a ballot.
  */
 export function PublishedVoteLists({ session, ownCodes }: Props) {
   const { language } = usePageContext();

@@ -99,8 +99,8 @@ async function serveTieBreakForm(
 }
 
 /**
- * Loads the chair's options, without the nominees who have left the vote. One who was put on hold after the count stays,
- * or anybody could decide the tie by objecting to a rival. Her hold acts only at the announcement.
+ * Loads the chair's options, without the nominees who have left the vote. One who was put on hold after the count
+ * stays, or anybody could decide the tie by objecting to a rival. Her hold acts only at the announcement.
  */
 async function loadTieBreakOptions(deps: Pick<Deps, "nominations">, session: Session): Promise<TieBreakOptions> {
   const tie = findFinalTie(session);

@@ -9,8 +9,8 @@ const abbreviations = [
 ] as const;
 
 /**
- * Whether two citations such as `03/QĐ-LM của Liên minh tỉnh` name different bodies, by code or in words. People shorten
- * both, so one that only says less than the other names the same body.
+ * Whether two citations such as `03/QĐ-LM của Liên minh tỉnh` name different bodies, by code or in words. People
+ * shorten both, so one that only says less than the other names the same body.
  */
 export function nameOtherIssuers(one: string, other: string): boolean {
   const [first, second] = [readIssuer(one), readIssuer(other)];

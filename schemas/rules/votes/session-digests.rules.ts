@@ -57,8 +57,8 @@ export function sessionOpeningDigest(session: Session, sha256: (text: string) =>
 const unhashedFields = ["version", "taskToken", "runs", "done", "lastRoundWithEmailedReceipts"] as const;
 
 /**
- * Hashes the whole record of an announced or cancelled session, except its unhashed fields. Returns undefined in
- * any other state.
+ * Hashes the whole record of an announced or cancelled session, except its unhashed fields. Returns undefined in any
+ * other state.
  */
 export const endedSessionDigest = (session: Session, sha256: (text: string) => string): string | undefined =>
   session.state === "announced" || session.state === "cancelled"

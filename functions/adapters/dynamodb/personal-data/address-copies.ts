@@ -24,8 +24,8 @@ export const listCopies = (table: WorkTable, email: string): Promise<CopyRow[]> 
 export const isObjectionRow = ({ SK }: CopyRow): boolean => SK.startsWith("OBJECTION#");
 
 /**
- * Builds the writes that blank the links, web sessions and email records of an address, and for a person with an account
- * also those of former addresses, and their answered proposals.
+ * Builds the writes that blank the links, web sessions and email records of an address, and for a person with an
+ * account also those of former addresses, and their answered proposals.
  */
 export async function buildCopyWrites(
   table: WorkTable,

@@ -95,7 +95,8 @@ export const Contact = ({ name, phone }: { readonly name: string; readonly phone
 
 /**
  * A cause has one button, its first remedy; the other actions are on the dossier's page. Calling the holder comes
- * before handing over the work after today's reminder or an unsent email, and before appointing anybody once no reminder is left.
+ * before handing over the work after today's reminder or an unsent email, and before appointing anybody once no
+ * reminder is left.
  */
 function chooseButton(actions: readonly HelpAction[], people: HolderRow["people"]): HelpAction[] {
   const has = (name: HelpAction["name"]) => actions.some((action) => action.name === name);

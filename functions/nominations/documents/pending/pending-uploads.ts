@@ -73,8 +73,8 @@ export async function loadUploadStatus(
 }
 
 /**
- * Keeps the uploads in the form's field `remove` out of their record, and out of its notices. A check may have just ended,
- * so the caller then removes the file of that id as usual.
+ * Keeps the uploads in the form's field `remove` out of their record, and out of its notices. A check may have just
+ * ended, so the caller then removes the file of that id as usual.
  */
 export async function discardUpload(
   { uploadInbox }: InboxDeps,
