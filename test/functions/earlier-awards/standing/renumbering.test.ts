@@ -314,6 +314,12 @@ describe("a submission's number", () => {
     await withoutWrites(deps, () => expect(confirm(who)).rejects.toMatchObject({ name }));
   });
 
+  it("leaves the paper's hash as it was when it is dropped", async () => {
+    await propose();
+    await post("desk", { drop: key, why: "Bản ký ghi 642" });
+    expect(await listDifferences()).toEqual([]);
+  });
+
   it("is not confirmed by a tick for an earlier correction", async () => {
     await propose();
     await post("desk", { drop: key, why: "Bản ký ghi 642" });
