@@ -26,10 +26,10 @@ import {
   loadInheritedSubmissionWork,
   loadProvinceSetupWork,
   loadRegistryWork,
-  loadRequestWork,
   loadUnitWork,
   loadUnsubmittedWork,
 } from "./load-registry-work.ts";
+import { loadRequestWork } from "./load-request-work.ts";
 import type { PersonLists } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
@@ -40,6 +40,8 @@ type CollectedWork = {
   readonly appraised: readonly ListedNomination[];
   /** Where the person holds a seat. */
   readonly organisations: readonly Organisation[];
+  /** More earlier awards await her confirmation than were read. */
+  readonly hasMoreAwards: boolean;
 };
 
 /** Reads the records that a person's lists name, and lists all the work on them. */
@@ -55,11 +57,12 @@ export async function collectWork(
 
   // The reads start together, so that they share their batches.
   const pendingOrganisations = deps.registry.findOrganisations(organisationIds);
-  const [objectionWork, organisations, appraised, sourcedWork, linkedWork] = await Promise.all([
+  const [objectionWork, organisations, appraised, sourcedWork, requests, linkedWork] = await Promise.all([
     loadObjectionWork(deps, lists.objections.items, judge),
     pendingOrganisations,
     deps.nominations.findMany(appraisedIds),
     loadWorkOfSources(deps, viewer, lists, pendingOrganisations),
+    loadRequestWork(deps, viewer, lists),
     loadLinkedWork(deps, viewer, lists.links, lists.known),
   ]);
   const revisions = await loadWriterRevisions(deps, viewer, appraised, now);
@@ -67,6 +70,7 @@ export async function collectWork(
   const ofRecords = [
     // First, because a decision's task also comes with each of its dossiers, whose list may be cut.
     ...listDecisionWork(lists, now),
+    ...requests.work,
     ...sourcedWork,
     ...listNominationWork(lists.owned.items, now),
     ...markCut(objectionWork, lists.objections.hasMore),
@@ -76,7 +80,7 @@ export async function collectWork(
   ];
   // Only its link begins a head's confirmation. The dossier names her address, which a successor may have by now.
   const work = [...ofRecords.filter(({ kind }) => kind !== "report"), ...linkedWork];
-  return { work, appraised, organisations };
+  return { work, appraised, organisations, hasMoreAwards: requests.hasMoreAwards };
 }
 
 /** The organisations are passed as a promise, because waiting for them here would cost another batch. */
@@ -94,7 +98,6 @@ async function loadWorkOfSources(
     loadOperationWork(deps, viewer),
     loadReplacementWork(deps, viewer),
     loadSilentReviewerWork(deps, viewer, pendingOrganisations),
-    loadRequestWork(deps, viewer, lists),
     loadUnitWork(deps, viewer, lists, pendingOrganisations),
     loadRegistryWork(deps, lists),
     loadProvinceSetupWork(deps, viewer),

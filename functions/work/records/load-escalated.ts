@@ -5,7 +5,7 @@ import { type Escalation, maxEscalationsPerType } from "#schemas/work/escalation
 import { listWork } from "../kinds.rules.ts";
 import { loadObjectionWork } from "./load-blocked-work.ts";
 import { loadDossiers, type KnownRecords } from "./load-dossiers.ts";
-import { queryAwardsWaitingIn } from "./query-waiting-awards.ts";
+import { maxRows } from "./query-lists.ts";
 import { findAppointmentWork } from "./unassignable-work.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
@@ -94,7 +94,7 @@ async function loadWork(
 
 /** One name at a time stands for a list, so the escalation passes to the name that waits now. */
 async function findNextOfBatch(deps: WorkDeps, batchId: string, province: string) {
-  const waiting = await queryAwardsWaitingIn(deps, [province, nationalProvince]);
+  const waiting = await deps.taskSources.listWaitingAwards([province, nationalProvince], maxRows.earlierAwards);
   const entry = waiting.items.find((one) => findBatchId(one) === batchId);
   const unit = entry && (await deps.registry.findOrganisation(entry.organisationId));
   return entry && unit && { entry, unit };

@@ -15,45 +15,6 @@ import { findOwnAlliance } from "../registry/vacancies.rules.ts";
 import type { PersonLists } from "./query-lists.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
-/** Loads the newcomers and earlier awards that wait for a confirmation. */
-export async function loadRequestWork(
-  deps: WorkDeps,
-  viewer: Viewer,
-  { earlierAwards }: PersonLists,
-): Promise<ListedWork[]> {
-  const { registry, clock } = deps;
-  if (!findViewerSeat(viewer, ["desk", "reviewer"])) return [];
-
-  const [alliances, units] = await Promise.all([
-    registry.findOrganisations(organisationsOf(viewer, "reviewer")),
-    registry.findOrganisations(earlierAwards.items.map(({ organisationId }) => organisationId)),
-  ]);
-  const provinces = findViewerSeat(viewer, ["desk"]) ? undefined : alliances.map(({ province }) => province);
-  const [joins, ...merged] = await Promise.all([
-    registry.listUnansweredJoinRequests(provinces),
-    ...alliances.map((alliance) => loadMergedAlliances(deps, alliance)),
-  ]);
-
-  // A unit that ended before a merger keeps the name of its former province.
-  const scopeOf = (unit: Organisation) => ({
-    unit,
-    allianceId: alliances.find((alliance, index) =>
-      [alliance, ...(merged[index] ?? [])].some(({ province }) => province === unit.province),
-    )?.id,
-  });
-  const entries = earlierAwards.items.flatMap((entry) => {
-    const unit = units.find(({ id }) => id === entry.organisationId);
-    return unit ? listWork("earlierAward", { entry, ...scopeOf(unit) }, clock.now()) : [];
-  });
-  return [
-    ...markCut(
-      joins.items.flatMap((unit) => listWork("join", scopeOf(unit), clock.now())),
-      joins.next !== undefined,
-    ),
-    ...markCut(entries, earlierAwards.hasMore),
-  ];
-}
-
 /** Loads what is asked of an officer's units as such: pledges, open seasons and refused requests. */
 export async function loadUnitWork(
   { registry, clock }: WorkDeps,

@@ -47,7 +47,7 @@ export async function loadTasks(
 ): Promise<TaskOverview> {
   const now = deps.clock.now();
   const [lists, judge] = await Promise.all([queryLists(deps, viewer, maxHiddenGroups), loadJudge(deps, viewer)]);
-  const [{ work, appraised, organisations }, coveredIds] = await Promise.all([
+  const [{ work, appraised, organisations, hasMoreAwards }, coveredIds] = await Promise.all([
     collectWork(deps, viewer, judge, lists, now),
     loadDecisionIdsWithStandIn(deps, viewer, lists),
   ]);
@@ -59,8 +59,7 @@ export async function loadTasks(
 
   const sent = selectSent(viewer, lists, appraised, tasks);
   const rows = await buildRows(deps, viewer, lists, tasks, now);
-  const hasUnreadEarlierAwards =
-    lists.earlierAwards.hasMore && !rows.some(({ href }) => href === routes.earlierAwards());
+  const hasUnreadEarlierAwards = hasMoreAwards && !rows.some(({ href }) => href === routes.earlierAwards());
   return { rows, areRowsCut: lists.hasUnreadGroups, hasUnreadEarlierAwards, sent, owned: lists.owned, organisations };
 }
 

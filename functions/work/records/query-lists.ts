@@ -11,7 +11,6 @@ import { signingSeat } from "#schemas/work/obligation.ts";
 import { type CutList, firstOf, fromPage, none } from "./cut-list.ts";
 import type { KnownRecords } from "./load-dossiers.ts";
 import { queryHiddenGroups } from "./query-hidden-groups.ts";
-import { queryWaitingAwards } from "./query-waiting-awards.ts";
 import type { WorkDeps } from "./work-deps.ts";
 
 /** Rows read per list. Those of the desk's lists that need a second read fit one batch together. */
@@ -30,6 +29,7 @@ export const maxRows = {
   stalls: 20,
   blocked: 20,
   missed: 8,
+  earlierAwards: 50,
   reviewsAndAwards: 60,
 };
 
@@ -40,7 +40,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer, maxH
   const { nominations, registry, taskSources, clock } = deps;
   const has = (...roles: readonly RoleName[]) => hasRole(seats, ...roles);
   const today = toLocalDate(clock.now());
-  const [links, offices, clusters, units, held, queues, appraised, written, years, seasons, approvals, alerts] =
+  const [links, offices, clusters, units, held, queues, appraised, written, years, seasons, unsigned, alerts] =
     await Promise.all([
       taskSources.listLinksSentTo(person.email, clock.now()),
       has("administrator") ? registry.listNonOfficerSeats(today) : undefined,
@@ -52,10 +52,9 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer, maxH
       has("desk", "administrator", "reviewer") ? nominations.listDraftsByWriter(person.id).then(fromPage) : none,
       has("officer") ? registry.listCampaignYears() : [],
       has("officer", "administrator") ? registry.listSeasons() : undefined,
-      queryApprovals(deps, seats),
+      queryUnsigned(deps, seats),
       queryAlerts(deps, seats),
     ]);
-  const { unsigned } = approvals;
 
   // Only the counters of every alliance show whether a decision is blocked.
   const needsAllCounts = has("desk", "administrator") || unsigned.items.length > 0;
@@ -90,7 +89,7 @@ export async function queryLists(deps: WorkDeps, { person, seats }: Viewer, maxH
     clusters,
     known: { counts, seasons, seats: offices, decisions: unsigned.items } satisfies KnownRecords,
     unsigned,
-    earlierAwards: fitEarlierAwards(approvals.earlierAwards, seats, held),
+    reviewCount: held.flatMap(({ items }) => items).length,
     ...alerts,
   };
 }
@@ -124,15 +123,9 @@ function queryQueues({ taskSources }: WorkDeps, seats: Viewer["seats"]) {
   ]);
 }
 
-/** Reads the decisions that await a signature, and the earlier awards that await a confirmation. */
-async function queryApprovals(deps: WorkDeps, seats: Viewer["seats"]) {
-  const [unsigned, earlierAwards] = await Promise.all([
-    hasRole(seats, "desk", "administrator", "chairman", "council-chair")
-      ? deps.decisions.listUnfinishedPage(maxRows.decisions).then(fromPage)
-      : none,
-    queryWaitingAwards(deps, seats),
-  ]);
-  return { unsigned, earlierAwards };
+async function queryUnsigned({ decisions }: WorkDeps, seats: Viewer["seats"]) {
+  if (!hasRole(seats, "desk", "administrator", "chairman", "council-chair")) return none;
+  return fromPage(await decisions.listUnfinishedPage(maxRows.decisions));
 }
 
 async function queryAlerts({ taskSources }: WorkDeps, seats: Viewer["seats"]) {
@@ -151,17 +144,6 @@ async function queryAlerts({ taskSources }: WorkDeps, seats: Viewer["seats"]) {
     ({ to }) => to !== undefined && (to === "administrator" ? oversees : hasRole(seats, to)),
   );
   return { stalls, awaitedAnswers: awaited.flat(), objections, escalations: own, missed };
-}
-
-/** For anyone but a reviewer, the earlier awards get only the rows that the reviews leave. */
-function fitEarlierAwards<Item>(
-  { items, hasMore }: CutList<Item>,
-  seats: Viewer["seats"],
-  held: readonly CutList<unknown>[],
-): { items: Item[]; hasMore: boolean } {
-  const reviewCount = held.flatMap((list) => list.items).length;
-  const room = hasRole(seats, "reviewer") ? items.length : Math.max(0, maxRows.reviewsAndAwards - reviewCount);
-  return { items: items.slice(0, room), hasMore: hasMore || items.length > room };
 }
 
 /** Unless she also reviews, an administrator or a member of the desk has work only in what she wrote. */

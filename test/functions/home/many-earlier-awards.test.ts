@@ -3,7 +3,7 @@ import { keyWaitingAwards } from "#functions/adapters/dynamodb/migrations/papers
 import { entryKeys } from "#functions/adapters/dynamodb/registry/entry-keys.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { showHome } from "#functions/home/show-home.handler.ts";
-import { maxWaitingAwards } from "#functions/work/records/query-waiting-awards.ts";
+import { maxRows } from "#functions/work/records/query-lists.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -24,7 +24,7 @@ beforeAll(async () => {
   const unit = { id: "htx-gia-lai", kind: "cooperative", name: "HTX Mẫu", province: "Gia Lai", from: "2000-01-01" };
   await deps.importRegistryFile(RegistryFile.parse({ organisations: [unit] }));
   const entered = { by: signedInAs("binh").person, at: deps.clock.now() };
-  for (let number = 1; number <= maxWaitingAwards + 1; number += 1)
+  for (let number = 1; number <= maxRows.earlierAwards + 1; number += 1)
     await deps.enterEarlierAward(number, { organisationId: unit.id, entered });
   await deps.enterEarlierAward(ofKonTum);
   await deps.enterEarlierAward(ofDesk, { organisationId: nationalAllianceId });
