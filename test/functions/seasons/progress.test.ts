@@ -355,7 +355,7 @@ describe("a province's season", () => {
         ["Ghi kết quả của cấp khen thưởng", undefined],
       ]),
     );
-    expect(page.querySelector("tbody tr")?.text).toContain("Đã trình, chờ kết quả");
+    expect(page.querySelector("tbody tr")?.text).toContain("Đã trình cấp có thẩm quyền");
   });
 
   const paper = { allianceId: "lm-kon-tum", seasonId: "lm-kon-tum-2022", year: 2022, answeredOn: "2022-11-10" };

@@ -199,7 +199,7 @@ describe("entering a regulation, in order", { shuffle: false }, () => {
     });
 
     it("is not reported as withdrawn if its proposal was refused", async () => {
-      await post({ step: "propose", number: "56/QĐ-LMHTXVN", from: "2023-02-01" });
+      await post({ step: "propose", number: "57/QĐ-LMHTXVN", from: "2023-02-01" });
       const [proposal] = await deps.seatChanges.listPending();
       await seats.answer("desk", "refused");
       const late = await withdraw(proposal!.id);
