@@ -104,13 +104,13 @@ describe("while the indexes lag", () => {
     expect((await correct("khac", "hoa@poko.example")).status).toBe(303);
   });
 
-  it("a unit cannot end while its dossier is open", async () => {
+  it("a unit does not end unasked while its dossier is open", async () => {
     const deps = await lagging(deskFixture());
     await deps.nominate(1);
     const fields = { ...aUnit("HTX Pô Kô"), until: "2022-10-09", reason: "Giải thể" };
     const reply = await editOrganisation(deps, post("lan", { organisation: "htx-po-ko" }, fields));
     expect(reply.status).toBe(422);
-    expect(String(reply.body)).toContain('href="#until"');
+    expect(String(reply.body)).toContain('href="#despiteDossiers"');
   });
 
   it("a task's latest link follows its person to a new address", async () => {

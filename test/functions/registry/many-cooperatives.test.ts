@@ -205,7 +205,7 @@ describe("the registry's pages with many cooperatives, in order", { shuffle: fal
     const truncationNotices = (page: ReturnType<typeof parse>) =>
       page.querySelectorAll("main p[role=status]").map(({ textContent }) => textContent);
     const list = await pages.list("q=mang+den");
-    expect(list.querySelector("caption:not(.hidden)")?.textContent).toMatch(/^\d+ trong số 3000 /);
+    expect(list.querySelector("caption:not(.hidden)")?.textContent).toMatch(/^Kon Tum: \d+ trong số 3000 /);
     expect(truncationNotices(list)).toEqual([expect.stringContaining("gõ thêm tên")]);
     const officers = await pages.registry("role=officer&q=lua");
     expect(truncationNotices(officers)).toEqual([expect.stringContaining("gõ tên đầy đủ hơn")]);

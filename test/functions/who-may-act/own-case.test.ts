@@ -284,12 +284,13 @@ it("keeps the author of an open objection to an administrator, though he erases 
 });
 
 it.each([
-  ["desk", 0],
-  ["colleague", 1],
-])("lets %s reassign %i of the desk member's dossiers in a bulk action", async (who, done) => {
+  ["desk", 0, 409],
+  ["colleague", 1, 303],
+])("lets %s reassign %i of the desk member's dossiers in a bulk action", async (who, done, expected) => {
   await nominate("Nguyễn Thị Sổ");
   const n = `${id} ${nominationFormId(await deps.nomination(1))}`;
   const fields = { n, act: "reassign", to: "reviewer@lm-kon-tum", reason: "Để khách quan" };
-  const { headers } = await handleBulkAction(deps, await aRequest(who, fields));
-  expect(headers?.["location"]).toContain(`done=${done}`);
+  const { status } = await handleBulkAction(deps, await aRequest(who, fields));
+  const reassigned = (await deps.nominations.listEvents(id)).filter(({ kind }) => kind === "reassigned");
+  expect([status, reassigned.length]).toEqual([expected, done]);
 });

@@ -196,7 +196,8 @@ describe("a waiting replacement", () => {
     const { files } = await deps.decisions.findReplacement(id);
     await replaceCopy(deps, requestOf("desk", { remove: files[0]!.id }));
     expect(await hasTask("admin")).toBe(false);
-    expect((await confirm(right)).text).toContain("Hiện không có bản đã ký nào");
+    expect((await confirm(right)).text).toContain("Nội dung vừa gửi không được ghi");
+    expect(await publicHash()).toBe(hashOf(wrong));
   });
 });
 

@@ -208,7 +208,8 @@ export function listNationalReaders(nominee: Nominee, line: readonly string[]): 
           const { nominations, awards } = buildExport(subject, "vi");
           const [{ correctedName = nominee.name, position, correctedPosition = position, correctedPlace } = {}] =
             nominations;
-          return JSON.stringify([correctedName, correctedPosition, correctedPlace, awards]);
+          const standing = awards.map(({ formerNames: _labelledAsFormer, ...award }) => award);
+          return JSON.stringify([correctedName, correctedPosition, correctedPlace, standing]);
         }),
 
     omitting("the desk's list to pay and post from", readPayList("desk")),

@@ -65,8 +65,9 @@ describe("a bloc's winner", () => {
   it("is named with the certificate that its bloc proposed, on the form and to the second person", async () => {
     await start();
     await awaitDispatch({ ...winner, blocResult: { rank: 2, award: "MERIT_PROVINCE" } });
+    const form = parsePage(await refuseNomination(deps, { ...deps.request("admin", "/", {}, { id }), method: "GET" }));
     await refuse("admin");
-    for (const { text } of [await refuse("desk"), parsePage(await forms.openProposal("lan"))])
+    for (const { text } of [form, parsePage(await forms.openProposal("lan"))])
       expect(text).toContain("Bằng khen của UBND tỉnh");
   });
 

@@ -13,7 +13,7 @@ import { signedInAs } from "#test/support/sample-registry.ts";
 import { person, textOf } from "./concerns-fixture.ts";
 import { exceptionsFixture, names } from "./exceptions-fixture.ts";
 
-const others = Array.from({ length: 10 }, (_, index) => ({ nominee: { ...person, name: `An Văn ${index}` } }));
+const others = Array.from({ length: 11 }, (_, index) => ({ nominee: { ...person, name: `An Văn ${index}` } }));
 const select = ({ body }: Reply, selector: string) =>
   parse(String(body))
     .querySelectorAll(selector)
@@ -65,7 +65,7 @@ describe("a long vote", () => {
   });
 
   it("tells the signer who waits and who was not chosen", () => {
-    expect(textOf(signing)).toContain("Hội đồng chọn 14 trong 16");
+    expect(textOf(signing)).toContain("Hội đồng chọn 15 trong 17");
     expect(select(signing, ".card > .nominees > li")).toEqual([
       `${names.held} (Kế toán), Kon Tum Tạm dừng, chờ phiên sau`,
       `${names.upheld} (Kế toán), Kon Tum Không được chọn`,

@@ -32,11 +32,14 @@ describe("the link that asks a person about her own new address", () => {
     expect(String(body)).not.toContain('name="answer"');
   });
 
-  it.each(["agreed", "refused"] as const)("changes nothing when it then posts %s", async (verdict) => {
+  it.each([
+    ["agreed", 303],
+    ["refused", 409],
+  ] as const)("changes nothing when it then posts %s", async (verdict, status) => {
     await forms.answer(chairman.id, "agreed");
     const repeated = await withoutWrites(deps, () => forms.answer(chairman.id, verdict));
 
-    expect(repeated.status).toBe(303);
+    expect(repeated.status).toBe(status);
   });
 
   it("does not show somebody else's answer", async () => {

@@ -73,7 +73,8 @@ describe("a tie after two rounds", () => {
 
     expect((await chairPage(token, choiceFields([1, 2, 3, 4], reason))).status).toBe(303);
     const again = await chairPage(token, choiceFields([2, 3, 4, 5], "Nghĩ lại"));
-    expect([again.status, String(again.body).includes(reason)]).toEqual([409, true]);
+    expect([again.status, again.body]).toEqual([409, expect.stringContaining("Nghĩ lại")]);
+    expect(String((await chairPage(token)).body)).toContain(reason);
     await run.resume();
     expect(run.ending()?.status).toBe("SUCCEEDED");
     expect(await deps.loadSession(1)).toMatchObject({
@@ -203,5 +204,6 @@ it("keeps the first of two decisions that the chair sends at the same moment", a
     decide([1, 2, 3, 4], "Phong trào bền"),
     decide([2, 3, 4, 5], "Nghĩ lại"),
   );
-  expect([status, body]).toEqual([409, expect.stringContaining("Phong trào bền")]);
+  expect([status, body]).toEqual([409, expect.stringContaining("Nghĩ lại")]);
+  expect((await deps.loadSession(1)).chairDecision?.reason).toBe("Phong trào bền");
 });

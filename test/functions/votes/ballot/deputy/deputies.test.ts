@@ -65,7 +65,8 @@ describe("deputies in one vote, in order", { shuffle: false }, () => {
         () => name("khac@kon-tum.example"),
         name,
       );
-      expect([status, body]).toEqual([409, expect.stringContaining("khac@kon-tum.example")]);
+      expect([status, body]).toEqual([409, expect.stringContaining(deputyForm.email)]);
+      expect(await deps.seating.findMandate(anId("s", 1), 1, member)).toMatchObject({ email: "khac@kon-tum.example" });
     });
 
     it("names one while another tab casts the ballot", async () => {
