@@ -35,6 +35,10 @@ const wholeLists = [
 /** It reads the totals of each season in its period, so it may exceed the limits, but must not grow with other years. */
 const isFairnessReport = ({ path }: Visit) => path.startsWith("/reports/fairness");
 
+/** It names every award of one province in its period, so it may exceed the limits, and grow with that register alone. */
+const isProvinceReport = ({ path }: Visit) => path.startsWith("/province/report.docx");
+const isRegisterPartition = (key: string) => /^(?:REGISTER|ENTRIES)#/u.test(key);
+
 /** Partitions that are read whole, because nominations that have been decided add nothing to them. */
 const wholePartitions = [
   // The votes in progress. A page that missed one would show its nominations as waiting.
@@ -151,11 +155,11 @@ const describeExcess = (measured: Reads): string[] =>
     .filter((figure) => measured[figure] > limits[figure])
     .map((figure) => `${Math.ceil(measured[figure])} ${figure}`);
 
-function describeGrowth({ path }: Visit, few: Reads, many: Reads): string[] {
+function describeGrowth(visit: Visit, few: Reads, many: Reads): string[] {
   // A list that has filled up may need a second query to reach its limit. The API's decisions are
   // read on past drafts, for at most four pages.
-  const extraQueries = path.startsWith("/api/v1/decisions?") ? 3 : 1;
-  const grown = [...many.unbounded].filter(([key, items]) => items > (few.unbounded.get(key) ?? items));
+  const extraQueries = visit.path.startsWith("/api/v1/decisions?") ? 3 : 1;
+  const grown = [...many.unbounded].filter(([key]) => !(isProvinceReport(visit) && isRegisterPartition(key))).filter(([key, items]) => items > (few.unbounded.get(key) ?? items));
   return [
     ...grown.map(([key, items]) => `${key}: ${few.unbounded.get(key)} items, then ${items}`),
     ...(many.queries > few.queries + extraQueries ? [`${few.queries} queries, then ${many.queries}`] : []),
@@ -173,7 +177,7 @@ it("no page exceeds its limits, or reads more as more is stored", async () => {
   const many = await measure(visits, "many");
   const faults = visits.flatMap((visit, index) =>
     [
-      ...(isFairnessReport(visit) ? [] : describeExcess(many[index]!)),
+      ...(isFairnessReport(visit) || isProvinceReport(visit) ? [] : describeExcess(many[index]!)),
       ...describeGrowth(visit, few[index]!, many[index]!),
     ].map((fault) => `${visit.path} (${visit.as ?? "anyone"}): ${fault}`),
   );
