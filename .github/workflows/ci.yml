@@ -21,7 +21,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The scripts install Debian's Chromium, as root. Ubuntu offers it only as a snap.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 90
     steps:

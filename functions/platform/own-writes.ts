@@ -23,9 +23,11 @@ const byScope = new WeakMap<object, OwnWrites>();
 function findOwnWrites(): OwnWrites | undefined {
   const scope = getRequestScope();
   if (!scope) return undefined;
-  const found = byScope.get(scope) ?? { isViewOnly: false, isOnRecord: false, rows: new Map<string, WrittenRow>() };
-  byScope.set(scope, found);
-  return found;
+  return byScope.getOrInsertComputed(scope, () => ({
+    isViewOnly: false,
+    isOnRecord: false,
+    rows: new Map<string, WrittenRow>(),
+  }));
 }
 
 /** Makes the index queries of the current request or step read these rows by key. */

@@ -5,13 +5,8 @@ import { AsyncLocalStorage } from "node:async_hooks";
  * environment, because the embedded host runs all functions on one copy of the code.
  */
 export function once<Value>(create: () => Value): () => Value {
-  const byEnv = new WeakMap<object, { readonly value: Value }>();
-  return () => {
-    const { env } = process;
-    const cached = byEnv.get(env) ?? { value: create() };
-    byEnv.set(env, cached);
-    return cached.value;
-  };
+  const byEnv = new WeakMap<object, Value>();
+  return () => byEnv.getOrInsertComputed(process.env, () => create());
 }
 
 /**

@@ -63,7 +63,7 @@ export async function bundleForLambda(entry: string, folder: string): Promise<vo
     platform: "node",
     external: fallbackCredentialProviders,
     resolve: { mainFields },
-    transform: { target: "node24" },
+    transform: { target: "node26" },
     output: {
       dir: folder,
       format: "cjs",

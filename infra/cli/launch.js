@@ -3,7 +3,7 @@
  *        node infra/cli/launch.js PACKAGE [ARGUMENT…]
  *
  * Every npm script of a checkout starts here, on any system and on Node 20 or later. The launcher
- * installs what is missing, then runs the script on Node 24. Without a script it only installs.
+ * installs what is missing, then runs the script on Node 26. Without a script it only installs.
  * The name of an installed package, such as `vitest`, stands for that package's command.
  */
 

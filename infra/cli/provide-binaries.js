@@ -4,8 +4,8 @@ import { runNpmQuietly } from "./npm.js";
 
 /** @typedef {{ readonly platform: string, readonly nodeVersion: string, readonly nodePath: string }} Machine */
 
-/** The first release of Node 24 with long-term support. */
-const oldestNode = "24.11.0";
+/** A major version. */
+const oldestNode = 26;
 
 /** @type {Machine} */
 const thisMachine = {
@@ -22,7 +22,7 @@ const thisMachine = {
  */
 export async function provideNode(workFolder, { platform, nodeVersion, nodePath } = thisMachine) {
   // Earlier releases ran on a Node in node_modules, which the launcher's `npm ci` has just deleted.
-  if (isAtLeast(nodeVersion, oldestNode) && existsSync(nodePath)) return nodePath;
+  if (Number.parseInt(nodeVersion, 10) >= oldestNode && existsSync(nodePath)) return nodePath;
   const pinned = platformPackages(platform)?.node;
   const binary = pinned && (await findOrInstall(pinned, workFolder));
   if (binary !== undefined) return binary;
@@ -61,14 +61,4 @@ async function findOrInstall(wanted, workFolder) {
     if (!isInstalled) rmSync(prefix, { recursive: true, force: true });
   }
   return findBinary(wanted, workFolder);
-}
-
-/**
- * @param {string} version
- * @param {string} oldest
- */
-function isAtLeast(version, oldest) {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = oldest.split(".").map(Number);
-  return major > oldestMajor || (major === oldestMajor && minor >= oldestMinor);
 }

@@ -3,7 +3,7 @@ import { runChild } from "../program/signals.js";
 import { provideDatabase, provideNode } from "./provide-binaries.js";
 
 const commonOptions = [
-  // Node 24 warns about `node:sqlite`.
+  // The passkey library probes experimental Web Crypto algorithms.
   "--disable-warning=ExperimentalWarning",
   `--import=${new URL("stop-with-launcher.js", import.meta.url).href}`,
 ];

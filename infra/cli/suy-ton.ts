@@ -6,7 +6,7 @@ import { runCommand } from "./run-command.ts";
 
 /*
  * The `suy-ton` command of the installed package. It and its imports must run on Node 20; the commands that it starts
- * run on Node 24.
+ * run on Node 26.
  */
 
 const { command, args } = exitUnlessRunnable(parseArguments(process.argv.slice(2)));

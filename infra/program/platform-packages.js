@@ -10,11 +10,12 @@ import { join } from "node:path";
 /** @typedef {{ readonly name: string, readonly version: string, readonly binary: string }} PlatformPackage */
 
 const databaseVersion = "1.2.1";
-const nodeVersion = "24.24.0";
-/** The newest Node 24 of the platforms whose package lacks `nodeVersion`. */
+const nodeVersion = "26.15.1";
+/** The newest Node 26 of the platforms whose package lacks `nodeVersion`. */
 const olderNodeVersions = new Map([
-  ["darwin-arm64", "24.23.0"],
-  ["darwin-x64", "24.18.1"],
+  ["darwin-arm64", "26.15.0"],
+  ["darwin-x64", "26.10.0"],
+  ["win32-x64", "26.15.0"],
 ]);
 
 /** Package names by `process.platform` and `process.arch`. */

@@ -159,7 +159,9 @@ function describeGrowth(visit: Visit, few: Reads, many: Reads): string[] {
   // A list that has filled up may need a second query to reach its limit. The API's decisions are
   // read on past drafts, for at most four pages.
   const extraQueries = visit.path.startsWith("/api/v1/decisions?") ? 3 : 1;
-  const grown = [...many.unbounded].filter(([key]) => !(isProvinceReport(visit) && isRegisterPartition(key))).filter(([key, items]) => items > (few.unbounded.get(key) ?? items));
+  const grown = [...many.unbounded]
+    .filter(([key]) => !(isProvinceReport(visit) && isRegisterPartition(key)))
+    .filter(([key, items]) => items > (few.unbounded.get(key) ?? items));
   return [
     ...grown.map(([key, items]) => `${key}: ${few.unbounded.get(key)} items, then ${items}`),
     ...(many.queries > few.queries + extraQueries ? [`${few.queries} queries, then ${many.queries}`] : []),

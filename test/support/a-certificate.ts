@@ -1,4 +1,4 @@
-import { generateKeyPairSync, randomBytes, sign, type KeyObject, type KeyPairKeyObjectResult } from "node:crypto";
+import { generateKeyPairSync, randomBytes, sign, type KeyObject } from "node:crypto";
 import {
   BitString,
   Integer,
@@ -21,8 +21,10 @@ import {
   Time,
 } from "pkijs";
 
+export type KeyPair = { readonly publicKey: KeyObject; readonly privateKey: KeyObject };
+
 /** A test X.509 certificate with its key pair. */
-export type TestCertificate = KeyPairKeyObjectResult & {
+export type TestCertificate = KeyPair & {
   readonly der: Uint8Array;
   readonly name: string;
 };
@@ -32,7 +34,7 @@ type CertificateOptions = {
   /** The issuer. If omitted, the certificate is self-signed. */
   readonly by?: TestCertificate;
   readonly authority?: boolean;
-  readonly key?: KeyPairKeyObjectResult;
+  readonly key?: KeyPair;
   readonly from?: string;
   readonly to?: string;
   /** The extended key usage, as an OID. */
@@ -95,7 +97,7 @@ export const certificatesToPem = (...ders: readonly Uint8Array[]) =>
     .join("");
 
 /** Encodes a private key as PKCS #8 PEM. */
-export const privateKeyToPem = (key: KeyObject) => key.export({ type: "pkcs8", format: "pem" }).toString();
+export const privateKeyToPem = (key: KeyObject) => key.export({ type: "pkcs8", format: "pem" });
 
 const ecdsaOid = "1.2.840.10045.4.3.2";
 const rsaOid = "1.2.840.113549.1.1.11";

@@ -1,4 +1,4 @@
-import { constants, privateEncrypt, type KeyPairKeyObjectResult } from "node:crypto";
+import { constants, privateEncrypt } from "node:crypto";
 import type { DigestSigner } from "#functions/adapters/signature/kms-signer.ts";
 import { anRsaKey, type TestCertificate } from "./a-certificate.ts";
 
@@ -7,7 +7,7 @@ const sha256Prefix = Buffer.from("3031300d060960864801650304020105000420", "hex"
 
 /** Creates a `DigestSigner` from a local key pair. Like KMS, it signs digests only. */
 export const keyPairSigner = (
-  { publicKey, privateKey }: KeyPairKeyObjectResult = anRsaKey(),
+  { publicKey, privateKey }: KeyPair = anRsaKey(),
   chain?: readonly TestCertificate[],
 ): DigestSigner => {
   const der = publicKey.export({ type: "spki", format: "der" });

@@ -42,8 +42,7 @@ const parseCache = new WeakMap<object, WeakMap<z.ZodType, object>>();
 
 /** Parses a DynamoDB row with a schema, caching the result per row object. */
 export function parseRow<Schema extends z.ZodType>(schema: Schema, row: object): z.output<Schema> {
-  const bySchema = parseCache.get(row) ?? new WeakMap<z.ZodType, object>();
-  parseCache.set(row, bySchema);
+  const bySchema = parseCache.getOrInsertComputed(row, () => new WeakMap());
   const cached = bySchema.get(schema);
   // @ts-expect-error -- the cache's type does not link each value to its schema.
   if (cached) return cached;

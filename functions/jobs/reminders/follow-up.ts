@@ -115,9 +115,7 @@ function noteNews({ news }: Findings, work: ListedWork, now: Instant): void {
 
     for (const party of request.responsible) {
       const key = "role" in party ? seatKey(party) : JSON.stringify(party);
-      const entry = news.get(key) ?? { party, times: [] };
-      entry.times.push(at);
-      news.set(key, entry);
+      news.getOrInsert(key, { party, times: [] }).times.push(at);
     }
   }
 }

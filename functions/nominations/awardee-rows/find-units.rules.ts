@@ -46,11 +46,8 @@ export function createUnitFinder(alliance: Organisation, units: readonly Organis
 
   // A row is read several times, and each reading asks about every ending of its cells.
   const found = new Map<string, readonly Organisation[]>();
-  return (text) => {
-    const known = found.get(text) ?? [...new Set(find(text).flatMap(({ id }) => byId.get(id) ?? []))];
-    found.set(text, known);
-    return known;
-  };
+  return (text) =>
+    found.getOrInsertComputed(text, () => [...new Set(find(text).flatMap(({ id }) => byId.get(id) ?? []))]);
 }
 
 function createExactFinder(units: readonly Organisation[]): UnitFinder {

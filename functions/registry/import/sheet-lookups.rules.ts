@@ -67,12 +67,8 @@ export function similarNameKey(province: string, name: string): string {
 
 /** Memoises a lookup: tens of thousands of rows share only a few distinct values. */
 function memoise<Value>(compute: (text: string) => Value) {
-  const cache = new Map<string, { readonly value: Value }>();
-  return (text: string): Value => {
-    const found = cache.get(text) ?? { value: compute(text) };
-    cache.set(text, found);
-    return found.value;
-  };
+  const cache = new Map<string, Value>();
+  return (text: string): Value => cache.getOrInsertComputed(text, compute);
 }
 
 /** Builds the lookup maps used to validate an imported spreadsheet against the registry. */
@@ -118,9 +114,7 @@ function groupByEveryName(units: readonly UnitWithOfficers[]): Map<string, UnitW
     const { organisation } = unit;
     const names = [organisation.name, ...listFormerNames(organisation)];
     for (const key of new Set(names.map((name) => nameKey(organisation.province, name)))) {
-      const group = groups.get(key) ?? [];
-      group.push(unit);
-      groups.set(key, group);
+      groups.getOrInsert(key, []).push(unit);
     }
   }
   return groups;

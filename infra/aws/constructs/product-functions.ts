@@ -98,13 +98,13 @@ export class ProductFunction extends Construct {
         }),
       },
     });
-    for (const statement of keyStatements) this.role.addToPolicy(statement);
+    for (const statement of keyStatements) this.role.addToPrincipalPolicy(statement);
 
     this.lambda = new LambdaFunction(this, "Function", {
       description: `Suy Ton: ${id}`,
       code: Code.fromAsset(bundleFolder),
       handler: "index.handler",
-      runtime: Runtime.NODEJS_24_X,
+      runtime: Runtime.NODEJS_26_X,
       architecture: Architecture.ARM_64,
       timeout: Duration.seconds(timeout),
       memorySize: memory,
@@ -122,9 +122,6 @@ export class ProductFunction extends Construct {
     );
     acknowledge(this.role, {
       "AwsSolutions-IAM5[Resource::*]": "X-Ray takes segments under no other resource than *.",
-    });
-    acknowledge(this.lambda, {
-      "AwsSolutions-L1": "The tests and an office's own server run on Node 24, which Lambda supports until April 2028.",
     });
   }
 }

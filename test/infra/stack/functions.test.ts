@@ -43,7 +43,7 @@ describe("a function", () => {
 
   it.each(specs)("has the timeout and memory of its manifest entry: %s", (name, spec) => {
     expect(lambda(name)).toMatchObject({
-      Runtime: "nodejs24.x",
+      Runtime: "nodejs26.x",
       Architectures: ["arm64"],
       Handler: "index.handler",
       Timeout: spec.timeout ?? 10,

@@ -74,9 +74,8 @@ function createListFinder(part: WordElement | undefined, styles: WordStyles) {
     if (lists.has(id)) return lists.get(id);
 
     const abstract = followStyleLink(findAbstract(id));
-    const counts = sharedCounts.get(abstract) ?? new Map<number, number>();
+    const counts = sharedCounts.getOrInsert(abstract, new Map());
     const list = { levels: readLevels(instances.get(id), abstract), counts };
-    sharedCounts.set(abstract, counts);
     lists.set(id, list);
     return list;
   };

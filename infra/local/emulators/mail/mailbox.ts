@@ -49,9 +49,7 @@ export function createMailbox(files: MailFiles): Mailbox {
     for (const file of files.all().slice(indexedCount)) {
       const addresses = deliveredTo(await parseMailHeaders(await files.readContent(file)));
       for (const address of addresses.length > 0 ? ["", ...addresses] : []) {
-        const mails = idsByRecipient.get(address) ?? [];
-        idsByRecipient.set(address, mails);
-        mails.push(file.id);
+        idsByRecipient.getOrInsert(address, []).push(file.id);
       }
       indexedCount += 1;
     }

@@ -1,12 +1,12 @@
 import { existsSync, realpathSync } from "node:fs";
-import systemPaths, { basename, dirname, join, type PlatformPath, resolve } from "node:path";
+import systemPaths, { basename, dirname, join, resolve } from "node:path";
 
 /** The way from a folder to a path, with `/` as the separator on every system. */
-export const portablePath = (folder: string, path: string, paths: PlatformPath = systemPaths): string =>
+export const portablePath = (folder: string, path: string, paths: typeof systemPaths = systemPaths): string =>
   paths.relative(folder, path).replaceAll(paths.sep, "/");
 
 /** Whether a path is the folder itself or lies below it. */
-export function isInside(folder: string, path: string, paths: PlatformPath = systemPaths): boolean {
+export function isInside(folder: string, path: string, paths: typeof systemPaths = systemPaths): boolean {
   const way = portablePath(folder, path, paths);
   // On Windows, the way to another drive is an absolute path.
   return way.split("/")[0] !== ".." && !paths.isAbsolute(way);

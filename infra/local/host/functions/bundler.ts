@@ -126,7 +126,7 @@ function findEsbuildBinary(): string {
 const flags = [
   "--bundle",
   "--platform=node",
-  "--target=node24",
+  "--target=node26",
   "--format=cjs",
   `--main-fields=${mainFields.join(",")}`,
   // Turns `import()` into `require`, which the host can intercept.

@@ -20,8 +20,7 @@ export function createInstancePool(load: (name: string) => Promise<LoadedFunctio
 
   return {
     use: async (name, run, shouldDiscard) => {
-      const instance = pool.get(name) ?? { loaded: load(name), users: 0 };
-      pool.set(name, instance);
+      const instance = pool.getOrInsertComputed(name, () => ({ loaded: load(name), users: 0 }));
       // Several calls may time out together. Do not discard a replacement that was loaded meanwhile.
       const discard = () => pool.get(name) === instance && pool.delete(name);
       const { handler, closeIdleConnections } = await instance.loaded.catch((error: unknown) => {

@@ -99,7 +99,7 @@ export async function prepareServerMode(
   const systemNode = env["SUY_TON_SYSTEM_NODE"];
   if (systemNode !== undefined) {
     console.error(
-      `suy-ton: warning: this system has Node ${systemNode}, so the server runs on the package's own Node ${process.versions.node}, which gets no security updates: install the latest Node 24 for all users, and restart`,
+      `suy-ton: warning: this system has Node ${systemNode}, so the server runs on the package's own Node ${process.versions.node}, which gets no security updates: install the latest Node 26 for all users, and restart`,
     );
   }
 

@@ -52,7 +52,7 @@ export async function runOrThrow(machine: Machine, program: string, ...args: str
 }
 
 const remedyByProgram = {
-  node: "install Node 24 for all users",
+  node: "install Node 26 for all users",
   systemctl: "use Debian or Ubuntu with systemd",
   useradd: "sudo apt install passwd",
   runuser: "sudo apt install util-linux",
