@@ -65,7 +65,7 @@ export function withObjections(subject: DataSubject, { named, ownCase, unnamed }
   const ownNames = [
     subject.name,
     ...(subject.person?.formerly ?? []).map((former) => former.name),
-    ...subject.corrections.flatMap(({ facts }) => facts["fromName"] ?? []),
+    ...subject.corrections.flatMap(({ facts }) => facts.fromName ?? []),
   ];
   const isInOwnName = ({ name }: Objection) => ownNames.some((own) => isSameName(own, name));
   const objections = named.filter(isInOwnName);

@@ -146,7 +146,7 @@ async function loadAccount(deps: DataSubjectDeps, person: Person): Promise<DataS
     represented: organisations.filter(({ representative }) => representative === person.name),
     passkeys,
     apiKeys,
-    corrections: events.filter(({ kind, facts }) => kind === "corrected" && facts["person"] === person.id),
+    corrections: events.filter(({ kind, facts }) => kind === "corrected" && facts.person === person.id),
   };
 }
 

@@ -32,7 +32,7 @@ export async function answerLoggedAct(
 
   const { actor, at, facts } = entry;
   const posted = form.fields["reason"]?.read(form.input, "reason", form.language);
-  const hasSameReason = posted !== undefined && "value" in posted && posted.value === facts["reason"];
+  const hasSameReason = posted !== undefined && "value" in posted && posted.value === facts.reason;
   const author = actor.kind === "person" ? await registry.findPerson(actor.personId) : undefined;
   const answered = author && { name: author.name, at };
   return answerSettled(pageContext, href, { isRepeat: hasSameReason && isSame(entry), form, answered });

@@ -216,7 +216,7 @@ export const loadEventNames =
     const personIds = new Set(events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : [])));
     const organisationIds = events.flatMap(({ actor, facts }) => [
       ...(actor.kind === "person" ? [actor.organisationId] : []),
-      ...(facts["organisation"] === undefined ? [] : [facts["organisation"]]),
+      ...(facts.organisation === undefined ? [] : [facts.organisation]),
     ]);
     const [people, organisations] = await Promise.all([
       registry.findPeople([...personIds]),

@@ -26,7 +26,7 @@ export function listParticipants(events: readonly ReadableEvent[]): Participant[
     if (actor.kind !== "person") return [];
     const { personId, role } = actor;
     if (role === "officer" || authoringEventKinds.includes(kind)) return [{ personId }];
-    return kind === "stage-approved" ? [{ personId, approved: facts["stage"] ?? "" }] : [];
+    return kind === "stage-approved" ? [{ personId, approved: facts.stage ?? "" }] : [];
   });
 }
 

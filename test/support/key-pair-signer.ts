@@ -1,6 +1,6 @@
 import { constants, privateEncrypt } from "node:crypto";
 import type { DigestSigner } from "#functions/adapters/signature/kms-signer.ts";
-import { anRsaKey, type TestCertificate } from "./a-certificate.ts";
+import { anRsaKey, type KeyPair, type TestCertificate } from "./a-certificate.ts";
 
 const sha256Bytes = 32;
 const sha256Prefix = Buffer.from("3031300d060960864801650304020105000420", "hex");

@@ -43,16 +43,16 @@ function replaySeatLog(events: readonly SeatEvent[]): TrackedSeat[] {
 }
 
 function isAssignment({ kind, facts }: SeatEvent, { personId }: LoggedSeat): boolean {
-  return (kind === "passed" || kind === "appointed") && facts["to"] === personId;
+  return (kind === "passed" || kind === "appointed") && facts.to === personId;
 }
 
 /** An assignment approves the address that was proposed. Without a proposal, one person filled the seat alone. */
 function trackNewSeat(seat: LoggedSeat, event: SeatEvent, proposals: readonly SeatEvent[]): TrackedSeat {
   if (!isAssignment(event, seat)) return { ...seat, approvedEmail: seat.email, filledBy: undefined };
 
-  const proposal = proposals.find(({ facts }) => facts["proposal"] === event.facts["proposal"]);
+  const proposal = proposals.find(({ facts }) => facts.proposal === event.facts.proposal);
   if (!proposal) return { ...seat, approvedEmail: seat.email, filledBy: actorPersonId(event) };
-  return { ...seat, approvedEmail: proposal.facts["email"] ?? seat.email, filledBy: undefined };
+  return { ...seat, approvedEmail: proposal.facts.email ?? seat.email, filledBy: undefined };
 }
 
 function mayChangeAddress(
@@ -67,7 +67,7 @@ function mayChangeAddress(
   const wasProposed = proposals.some(
     (proposal) =>
       actorPersonId(proposal) !== actor &&
-      proposal.facts["to"] === facts["person"] &&
+      proposal.facts.to === facts.person &&
       (["fromEmail", "email", "reason"] as const).every((fact) => proposal.facts[fact] === facts[fact]),
   );
   return wasProposed || [...seats.values()].every(({ personId, filledBy }) => personId === actor || filledBy === actor);

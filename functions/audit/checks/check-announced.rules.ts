@@ -42,14 +42,14 @@ function diffListedDossier(session: Session, { nomination, events }: NominationR
   if (!listed) return [];
   const submitted = events.find(
     ({ kind, facts }) =>
-      (kind === "submitted" || kind === "resubmitted") && facts["version"] === String(listed.dossierVersion),
+      (kind === "submitted" || kind === "resubmitted") && facts.version === String(listed.dossierVersion),
   );
   return listDifferences([
     { what: `${listed.name}, award voted on`, recorded: listed.award, found: nomination.award },
     {
       what: `${listed.name}, dossier voted on`,
       recorded: listed.dossierHash,
-      found: submitted?.facts["hash"],
+      found: submitted?.facts.hash,
     },
   ]);
 }

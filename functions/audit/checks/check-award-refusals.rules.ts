@@ -11,7 +11,7 @@ export const findLateAwardRefusal = ({ nomination, events }: NominationRecord): 
     ({ kind, facts }) =>
       kind === "rejected" &&
       ("proposal" in facts ||
-        (hasCouncilVote(nomination.route) && (facts["stage"] === "council-vote" || facts["stage"] === "decision"))),
+        (hasCouncilVote(nomination.route) && (facts.stage === "council-vote" || facts.stage === "decision"))),
   );
 
 export function checkLateAwardRefusals(
@@ -24,8 +24,8 @@ export function checkLateAwardRefusals(
     return log.some(
       ({ kind, facts, actor }) =>
         kind === "refusal-approved" &&
-        facts["nomination"] === record.nomination.id &&
-        facts["proposal"] === refusal?.facts["proposal"] &&
+        facts.nomination === record.nomination.id &&
+        facts.proposal === refusal?.facts.proposal &&
         actor.kind === "person" &&
         actor.personId !== proposerId,
     );

@@ -99,8 +99,8 @@ function isDeferredToOtherDecision(
   nominationId: string,
 ): boolean {
   const events = records.find(({ nomination }) => nomination.id === nominationId)?.events ?? [];
-  const isOtherDecision = ({ kind, facts }: NominationEvent) => kind === "decided" && facts["decision"] !== id;
-  const lastDraft = events.findLast(({ kind }) => kind === "decision-drafted")?.facts["decision"] ?? id;
+  const isOtherDecision = ({ kind, facts }: NominationEvent) => kind === "decided" && facts.decision !== id;
+  const lastDraft = events.findLast(({ kind }) => kind === "decision-drafted")?.facts.decision ?? id;
   return mayHaveBeenFrozen(events, openedAt) || lastDraft !== id || events.some(isOtherDecision);
 }
 
@@ -127,12 +127,12 @@ function diffAwardee(
 }
 
 function diffNumberInChain({ id, number }: Decision, name: string, events: readonly NominationEvent[]): string[] {
-  const decided = events.find(({ facts }) => facts["decision"] === id && "number" in facts);
+  const decided = events.find(({ facts }) => facts.decision === id && "number" in facts);
   return listDifferences([
     {
       what: `${name}: number in the chain`,
       recorded: number && formatDecisionNumber(number),
-      found: decided?.facts["number"],
+      found: decided?.facts.number,
     },
   ]);
 }

@@ -32,7 +32,7 @@ export const checkLegalChanges = (changes: readonly LegalChange[], events: reado
     new Map(
       events
         .filter(({ kind }) => kind === "law-changed")
-        .map(({ facts }, index) => [`Edit ${index + 1}`, facts["change"] ?? ""]),
+        .map(({ facts }, index) => [`Edit ${index + 1}`, facts.change ?? ""]),
     ),
   );
 

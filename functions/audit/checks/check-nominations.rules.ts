@@ -46,8 +46,7 @@ function diffDossierVersion(
   const dossierFiles = dossier.fileIds.flatMap((id) => files.find((file) => file.id === id) ?? []);
   const accepted = dossierFiles.filter((file): file is AcceptedFile => file.state === "accepted");
   const submitted = events.find(
-    ({ kind, facts }) =>
-      (kind === "submitted" || kind === "resubmitted") && facts["version"] === String(dossier.number),
+    ({ kind, facts }) => (kind === "submitted" || kind === "resubmitted") && facts.version === String(dossier.number),
   );
   return listDifferences([
     { what: `${name}: files`, recorded: dossier.fileIds.length, found: accepted.length },
@@ -56,7 +55,7 @@ function diffDossierVersion(
       recorded: dossier.hash,
       found: hashDossier({ ...dossier, files: accepted }, sha256),
     },
-    { what: `${name}: hash in the chain`, recorded: dossier.hash, found: submitted?.facts["hash"] },
+    { what: `${name}: hash in the chain`, recorded: dossier.hash, found: submitted?.facts.hash },
   ]);
 }
 
@@ -110,12 +109,12 @@ function diffAuditChain({ nomination, events }: NominationRecord, sha256: (text:
       {
         what: `${name}: decision`,
         recorded: nomination.decisionId,
-        found: decisionEvent?.facts["decision"],
+        found: decisionEvent?.facts.decision,
       },
       {
         what: `${name}: number of its decision`,
         recorded: nomination.decisionNumber,
-        found: decided?.["number"],
+        found: decided?.number,
       },
     ]),
   ];

@@ -8,7 +8,7 @@ export function checkAppliedRegulations(
   regulations: readonly VoteRegulation[],
   events: readonly SeatEvent[],
 ): VerificationCheck {
-  const approved = events.flatMap(({ kind, facts }) => (kind === "regulated" ? facts["rule"] : []));
+  const approved = events.flatMap(({ kind, facts }) => (kind === "regulated" ? facts.rule : []));
   return {
     checked: "Manually entered voting rules used to count the sessions, compared with the log.",
     differences: regulations

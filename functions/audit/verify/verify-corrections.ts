@@ -55,7 +55,7 @@ async function loadAmendedCopies(
   { decisions }: CorrectionDeps,
   { nomination, events }: NominationRecord,
 ): Promise<Copies> {
-  const appliedIds = events.flatMap(({ kind, facts }) => (kind === "amended" ? [facts["decision"]] : []));
+  const appliedIds = events.flatMap(({ kind, facts }) => (kind === "amended" ? [facts.decision] : []));
   const decision = appliedIds[0] && nomination.decisionId && (await decisions.find(nomination.decisionId));
   if (!decision) return {};
   const amendedBy = decision.amendedBy?.filter(({ by }) => appliedIds.includes(by));

@@ -43,7 +43,7 @@ export async function verifyMeeting(
 }
 
 function diffResult(meeting: BlocMeeting, hash: string, { nomination, events }: NominationRecord): string[] {
-  const event = events.find(({ facts }) => facts["meeting"] === meeting.id);
+  const event = events.find(({ facts }) => facts.meeting === meeting.id);
   if (!event) return [];
   const { name } = nomination.nominee;
   const entry = meeting.entries.find(({ nominationId }) => nominationId === nomination.id);
@@ -59,7 +59,7 @@ function diffResult(meeting: BlocMeeting, hash: string, { nomination, events }: 
     // Results before data format 7 have no hash.
     {
       what: `${name}, hash of the meeting`,
-      recorded: event.facts["meetingHash"] ?? hash,
+      recorded: event.facts.meetingHash ?? hash,
       found: hash,
     },
     meeting.conference

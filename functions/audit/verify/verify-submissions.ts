@@ -26,7 +26,7 @@ export function verifySubmissions(
 ): Promise<VerificationCheck[]> {
   const byId = Map.groupBy(
     records,
-    (record) => findIssueFacts(record)?.["submission"] ?? record.nomination.provinceSubmission?.id,
+    (record) => findIssueFacts(record)?.submission ?? record.nomination.provinceSubmission?.id,
   );
   const listed = [...byId].flatMap(([id, group]) => (id === undefined ? [] : [{ id, group }]));
   return mapInBatches(listed, ({ id, group }) => verifySubmission(deps, id, group), 2);
@@ -54,7 +54,7 @@ async function verifySubmission(
         return listDifferences([
           {
             what: `${nominee.name}: hash of the submission in the chain`,
-            recorded: findIssueFacts(record)?.["hash"],
+            recorded: findIssueFacts(record)?.hash,
             found: reference.hash,
           },
           {
@@ -74,7 +74,7 @@ async function verifySubmission(
 /** No hash covers a corrected number, so the paper's and the dossier's are each compared with the dossier's chain. */
 function compareRenumbering({ nomination, events }: NominationRecord, submission: ProvinceSubmission) {
   const facts = events.findLast(({ kind }) => kind === "submission-renumbered")?.facts;
-  const recorded = facts && `${facts["submissionNumber"]} ${facts["date"]}`;
+  const recorded = facts && `${facts.submissionNumber} ${facts.date}`;
   const copies = { submission: submission.renumbered && citeSubmission(submission), dossier: nomination.renumbered };
   return Object.entries(copies).map(([place, copy]) => ({
     what: `${nomination.nominee.name}: corrected number of the submission, on the ${place}`,

@@ -19,7 +19,7 @@ export async function finishAbandonedDraft(deps: RedraftDeps, nomination: Listed
   // The session's workflow retries its own claims.
   if (actor?.kind !== "person") return;
 
-  const claimedIds = claims.flatMap(({ facts }) => facts["decision"] ?? []);
+  const claimedIds = claims.flatMap(({ facts }) => facts.decision ?? []);
   const replaced = await findLastSaved(deps, claimedIds);
   if (replaced && deriveRedraftId(deps, replaced) === id) {
     await redraftWithoutBlocked(deps, replaced, actor);

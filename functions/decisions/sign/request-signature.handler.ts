@@ -67,7 +67,7 @@ async function replacesEarlierDraft(
   { id, amends, awardees: [first] }: Decision,
 ): Promise<boolean> {
   const events = first && !amends ? await nominations.listEvents(first.nominationId) : [];
-  return events.some(({ kind, facts }) => kind === "decision-drafted" && (facts["decision"] ?? id) !== id);
+  return events.some(({ kind, facts }) => kind === "decision-drafted" && (facts.decision ?? id) !== id);
 }
 
 export const handler = step({

@@ -116,5 +116,5 @@ export async function repeatsReassignment(
 ): Promise<boolean> {
   if (holder === undefined || seatKey(holder) !== form.get("to")) return false;
   const last = (await nominations.listEvents(id)).findLast(({ kind }) => kind === "reassigned");
-  return last?.facts["reason"] === Line.parse(form.get("reason") ?? "");
+  return last?.facts.reason === Line.parse(form.get("reason") ?? "");
 }

@@ -22,7 +22,7 @@ export function listEventConcerns(events: readonly ReadableEvent[]): Concern[] {
   const requests = questions.filter((one) => isCouncilRequest(one) && !one.isSuperseded);
   const unitOwesAnswer = questions.some((one) => !one.answer && !isCouncilRequest(one));
   const until = extractQuestions(events, "office")
-    .flatMap((one) => (one.answer ? [] : (one.facts["due"] ?? one.at)))
+    .flatMap((one) => (one.answer ? [] : (one.facts.due ?? one.at)))
     .toSorted()
     .at(-1);
   const toldApart = events.filter(({ kind }) => kind === "told-apart").map(({ facts }) => facts);
@@ -40,7 +40,7 @@ export function listEventConcerns(events: readonly ReadableEvent[]): Concern[] {
 }
 
 const quoteAnswers = (events: readonly ReadableEvent[]): string =>
-  shortenQuote([...new Set(events.map(({ facts }) => facts["answer"] ?? ""))].join(" ").trim());
+  shortenQuote([...new Set(events.map(({ facts }) => facts.answer ?? ""))].join(" ").trim());
 
 export function listReturnConcerns(returns: readonly ReturnElsewhere[]): Concern[] {
   if (returns.length === 0) return [];

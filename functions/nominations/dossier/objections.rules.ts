@@ -24,7 +24,7 @@ export const describeWhoKnowsObjector = (
 
 /** Reads the finding of an `objection-answered` event. */
 export const readFinding = ({ facts }: Pick<NominationEvent, "facts">): ObjectionFinding =>
-  ObjectionFinding.catch("vague").parse(facts["finding"]);
+  ObjectionFinding.catch("vague").parse(facts.finding);
 
 /** An objection with the desk's answer, as shown to everyone who may read the nomination. */
 export type AnsweredObjection = {
@@ -41,10 +41,10 @@ export const extractAnsweredObjections = (events: readonly NominationEvent[]): r
   events
     .filter(({ kind }) => kind === "objection-answered")
     .map(({ facts, at }) => ({
-      number: Number(facts["to"]),
+      number: Number(facts.to),
       at,
-      from: facts["from"] ?? "",
+      from: facts.from ?? "",
       finding: readFinding({ facts }),
-      text: facts["objection"],
-      answer: facts["answer"] ?? "",
+      text: facts.objection,
+      answer: facts.answer ?? "",
     }));

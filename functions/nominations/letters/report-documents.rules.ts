@@ -140,7 +140,7 @@ export const needsReconfirmation = (files: readonly DossierFile[]): boolean =>
 /** Checks whether the latest confirmation request to the unit's head bounced. */
 export const hasHeadMailBounced = (events: readonly Pick<NominationEvent, "facts" | "kind">[]): boolean =>
   events.findLast(
-    ({ kind, facts }) => kind === "report-asked" || (kind === "mail-bounced" && facts["kind"] === "report-asked"),
+    ({ kind, facts }) => kind === "report-asked" || (kind === "mail-bounced" && facts.kind === "report-asked"),
   )?.kind === "mail-bounced";
 
 /** Extends an update so that it removes the confirmed documents, which no longer match the dossier's text. */

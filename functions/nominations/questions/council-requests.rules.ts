@@ -18,7 +18,7 @@ export const anonymousMember = "Một thành viên Hội đồng";
 
 export const buildRequestFacts = (sessionId: Id, due: Instant) => ({ askedIn: sessionId, due });
 
-export const isCouncilRequest = ({ facts }: Pick<ReadableEvent, "facts">): boolean => facts["askedIn"] !== undefined;
+export const isCouncilRequest = ({ facts }: Pick<ReadableEvent, "facts">): boolean => facts.askedIn !== undefined;
 
 /** A request is due only while its vote is open. After that it can still be answered, but is never late. */
 export const isVoting = ({ state, closesAt }: Pick<Session, "closesAt" | "state">, now: Instant): boolean =>
@@ -33,7 +33,7 @@ export function toCouncilRequests(questions: readonly Question[], ofSession?: Id
   return questions.flatMap((question) => {
     const { askedIn: sessionId, due = question.at } = question.facts;
     if (sessionId === undefined || (ofSession !== undefined && sessionId !== ofSession)) return [];
-    const files = AddendumFile.array().parse(JSON.parse(question.answer?.facts["addendum"] ?? "[]"));
+    const files = AddendumFile.array().parse(JSON.parse(question.answer?.facts.addendum ?? "[]"));
     return [{ ...question, sessionId, due, files }];
   });
 }

@@ -33,15 +33,15 @@ export const officeRecipientId = (mailbox: string, number: number): string => `o
 export const extractConsultations = (events: readonly NominationEvent[], now: Instant): readonly OfficeConsultation[] =>
   extractQuestions(events, "office").map((question) => {
     const { facts, answer, at, number } = question;
-    const recipientId = officeRecipientId(facts["mailbox"] ?? "", number);
-    const due = facts["due"] ?? at;
+    const recipientId = officeRecipientId(facts.mailbox ?? "", number);
+    const due = facts.due ?? at;
     return {
       ...question,
-      office: facts["office"] ?? "",
+      office: facts.office ?? "",
       due,
       late: (answer?.at ?? now) > due,
-      verdict: parseOfficeVerdict(answer?.facts["verdict"]),
-      unreached: events.some((event) => event.kind === "mail-bounced" && event.facts["person"] === recipientId),
+      verdict: parseOfficeVerdict(answer?.facts.verdict),
+      unreached: events.some((event) => event.kind === "mail-bounced" && event.facts.person === recipientId),
     };
   });
 

@@ -34,8 +34,8 @@ export function extractQuestions(
   addressee: QuestionAddressee = "question",
 ): readonly Question[] {
   const toStatement = (event: ReadableEvent): Statement => ({
-    text: event.facts["question"] ?? event.facts["answer"] ?? "",
-    from: event.facts["from"] ?? "",
+    text: event.facts.question ?? event.facts.answer ?? "",
+    from: event.facts.from ?? "",
     actor: event.actor,
     at: event.at,
     facts: event.facts,
@@ -43,13 +43,13 @@ export function extractQuestions(
   const answers = new Map(
     events
       .filter(({ kind }) => kind === `${addressee}-answered`)
-      .map((event) => [Number(event.facts["to"]), toStatement(event)]),
+      .map((event) => [Number(event.facts.to), toStatement(event)]),
   );
   return events
     .filter(({ kind }) => kind === `${addressee}-asked`)
     .map((event, index) => {
       const answer = answers.get(index + 1);
-      const isSuperseded = event.facts["askedIn"] !== undefined && wasOpenAtResubmission(events, event, index + 1);
+      const isSuperseded = event.facts.askedIn !== undefined && wasOpenAtResubmission(events, event, index + 1);
       return {
         ...toStatement(event),
         number: index + 1,
@@ -60,7 +60,7 @@ export function extractQuestions(
 }
 
 function wasOpenAtResubmission(events: readonly ReadableEvent[], asked: ReadableEvent, number: number): boolean {
-  const isAnswer = ({ kind, facts }: ReadableEvent) => kind === "question-answered" && Number(facts["to"]) === number;
+  const isAnswer = ({ kind, facts }: ReadableEvent) => kind === "question-answered" && Number(facts.to) === number;
   const first = events.slice(events.indexOf(asked)).find((event) => event.kind === "resubmitted" || isAnswer(event));
   return first?.kind === "resubmitted";
 }

@@ -181,7 +181,7 @@ export function judgeDossierSubmitAttempt(
 ): SubmitAttemptStatus | undefined {
   const { press, state } = nomination;
   const event = state === "draft" ? content.events.findLast(({ kind }) => kind === "submit-pressed") : undefined;
-  const legacyAt = event?.facts["pressedAt"];
+  const legacyAt = event?.facts.pressedAt;
   return judgeSubmitAttempt({ ...content, press, legacyAt, textDigest: digestText(hasher, nomination) }, now);
 }
 

@@ -62,9 +62,9 @@ export const hasSameAnswer = (
   events.some(
     ({ kind, facts }) =>
       kind === "objection-answered" &&
-      facts["to"] === String(number) &&
-      facts["finding"] === finding &&
-      facts["answer"] === answer,
+      facts.to === String(number) &&
+      facts.finding === finding &&
+      facts.answer === answer,
   );
 
 /** Numbers only grow, so the range leaves out an objection that arrived after the page was opened. */

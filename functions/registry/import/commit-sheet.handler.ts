@@ -85,7 +85,7 @@ function servePreview(deps: CommitDeps, request: CommitRequest, { sheet, lines }
 function compareWithLog(deps: CommitDeps, { pageContext, form, path }: CommitRequest, { id }: RegistryImport) {
   return answerLoggedAct(deps, pageContext, path, {
     form: commitSheetForm(pageContext.language).parse(form),
-    isAbout: ({ kind, facts }) => kind === "listed" && facts["sheet"] === id,
+    isAbout: ({ kind, facts }) => kind === "listed" && facts.sheet === id,
   });
 }
 

@@ -145,7 +145,7 @@ async function compareWithLog(
   const stored = await deps.registry.findOrganisation(id);
   return answerLoggedAct(deps, pageContext, routes.registryLog(), {
     form,
-    isAbout: ({ kind, facts }) => kind === "merged" && facts["organisation"] === id,
+    isAbout: ({ kind, facts }) => kind === "merged" && facts.organisation === id,
     isSame: () => stored?.name === name && stored.predecessors.join() === predecessors.join(),
   });
 }

@@ -68,7 +68,7 @@ function compareWithLog(
 ): Promise<Reply> {
   return answerLoggedAct(deps, pageContext, routes.registryLog(), {
     form: undoMergerForm(pageContext.language).parse(form),
-    isAbout: ({ kind, facts }) => kind === "unmerged" && facts["organisation"] === id,
+    isAbout: ({ kind, facts }) => kind === "unmerged" && facts.organisation === id,
   });
 }
 

@@ -18,7 +18,7 @@ type CurrentRecords = {
 };
 
 export const isProposalLogEntry = ({ id }: Proposal, { kind, facts }: LogEntry): boolean =>
-  kind === "proposed" && facts["proposal"] === id;
+  kind === "proposed" && facts.proposal === id;
 
 /**
  * Returns whether anything that a proposal shows to its approvers has changed since it was made. The log catches a
@@ -30,7 +30,7 @@ export function haveProposalDetailsChanged(proposal: Proposal, current: CurrentR
   const position = log.findIndex((entry) => isProposalLogEntry(proposal, entry));
   const since = position < 0 ? log.filter(({ at }) => at >= proposal.at) : log.slice(position + 1);
   return (
-    peopleDiffer(proposal, current, log[position]?.facts["fromName"]) ||
+    peopleDiffer(proposal, current, log[position]?.facts.fromName) ||
     alliancesDiffer(proposal, current.alliances) ||
     since.some((entry) => affects(proposal, entry) || endsSeatOf(log[position]?.actor, entry))
   );
@@ -65,30 +65,30 @@ const alliancesDiffer = ({ merges }: Proposal, alliances: readonly Organisation[
 const endsSeatOf = (proposer: LogEntry["actor"] | undefined, { kind, facts }: LogEntry): boolean =>
   (kind === "passed" || kind === "ended") &&
   proposer?.kind === "person" &&
-  facts["from"] === proposer.personId &&
-  facts["organisation"] === proposer.organisationId &&
-  facts["role"]?.split(" ").includes(proposer.role) === true;
+  facts.from === proposer.personId &&
+  facts.organisation === proposer.organisationId &&
+  facts.role?.split(" ").includes(proposer.role) === true;
 
 function affects(proposal: Proposal, entry: LogEntry): boolean {
   const { by, from, seat, to } = proposal;
   const { kind, facts } = entry;
-  if (kind === "corrected" && facts["person"] !== undefined)
-    return [by.personId, to.personId, from].includes(facts["person"]);
+  if (kind === "corrected" && facts.person !== undefined)
+    return [by.personId, to.personId, from].includes(facts.person);
   if (!traitsOf(proposal).isAboutSeat) return false;
-  if (kind === "corrected") return facts["organisation"] === seat.organisationId;
+  if (kind === "corrected") return facts.organisation === seat.organisationId;
 
   const isSeatChange = kind === "appointed" || kind === "passed" || kind === "ended";
   return isSeatChange && isAffectedBySeatChange(proposal, entry);
 }
 
 function isAffectedBySeatChange({ corrects, ends, from, removes, seat, to }: Proposal, { facts }: LogEntry): boolean {
-  const sameOrganisation = facts["organisation"] === seat.organisationId;
-  const roles = facts["role"]?.split(" ") ?? [];
+  const sameOrganisation = facts.organisation === seat.organisationId;
+  const roles = facts.role?.split(" ") ?? [];
   const sameRole = roles.includes(seat.role);
-  const holderHasLeft = sameRole && sameOrganisation && from !== undefined && facts["from"] === from;
+  const holderHasLeft = sameRole && sameOrganisation && from !== undefined && facts.from === from;
   if (holderHasLeft) return true;
 
-  const toRecipient = facts["to"] === to.personId;
+  const toRecipient = facts.to === to.personId;
   // The approver was shown one seat, but the address or the passkeys now protect another too.
   if (corrects ?? removes) return toRecipient && roles.some((role) => isGuardedSeat({ role }));
   if (ends !== undefined || !sameRole) return false;

@@ -19,9 +19,9 @@ export async function revokeForeignPasskeys(
   const change = (await seatChanges.listEvents()).findLast(
     ({ kind, facts }) =>
       kind === "corrected" &&
-      facts["person"] === recipient.id &&
-      facts["fromEmail"] !== facts["email"] &&
-      facts["proposal"] === undefined,
+      facts.person === recipient.id &&
+      facts.fromEmail !== facts.email &&
+      facts.proposal === undefined,
   );
   const foreign = registered.filter(({ addedAt }) => change !== undefined && addedAt <= change.at);
   if (foreign.length === 0) return;

@@ -76,7 +76,7 @@ async function compareWithLog(deps: WithdrawDeps, { pageContext, params, form }:
   return answerLoggedAct(deps, pageContext, withdrawnPath, {
     form: withdrawalForm(pageContext.language).parse(form),
     isAbout: ({ kind, facts }) =>
-      kind === "withdrawn" && (proposed ? facts["regulates"] === summary : facts["regulation"] === params.regulation),
+      kind === "withdrawn" && (proposed ? facts.regulates === summary : facts.regulation === params.regulation),
   });
 }
 

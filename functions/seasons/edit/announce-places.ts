@@ -16,7 +16,7 @@ type PlacesDeps = Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry" | "se
  */
 export async function announcePlaces(deps: PlacesDeps, eventNumber: string): Promise<void> {
   const event = await deps.seatChanges.findEvent(Number(eventNumber));
-  const seasonId = event?.facts["season"];
+  const seasonId = event?.facts.season;
   if (seasonId === undefined || event?.actor.kind !== "person") return;
 
   const season = await deps.registry.findSeason(seasonId);

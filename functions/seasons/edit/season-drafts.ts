@@ -28,11 +28,11 @@ export async function finishRescheduling(
   await announcePlaces(deps, eventNumber);
 
   const event = await deps.seatChanges.findEvent(Number(eventNumber));
-  const seasonId = event?.facts["season"];
+  const seasonId = event?.facts.season;
   if (seasonId === undefined || event?.actor.kind !== "person") return;
 
   const season = await deps.registry.findSeason(seasonId);
-  if (!season || season.removed || season.closes !== event.facts["closes"]) return;
+  if (!season || season.removed || season.closes !== event.facts.closes) return;
   await announceLastDay(deps, season, event.actor.personId);
 }
 

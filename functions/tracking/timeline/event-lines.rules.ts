@@ -95,8 +95,8 @@ function describeScore({ score, formerScore }: NominationEvent["facts"], languag
 }
 
 function formatIssuedPaper(facts: NominationEvent["facts"], language: Language): string {
-  const kind = SubmissionKind.safeParse(facts["kind"]).data;
-  return formatSubmissionName({ kind, number: facts["submissionNumber"] ?? "", date: facts["date"] ?? "" }, language);
+  const kind = SubmissionKind.safeParse(facts.kind).data;
+  return formatSubmissionName({ kind, number: facts.submissionNumber ?? "", date: facts.date ?? "" }, language);
 }
 
 /** When, how and through whom a dossier or an answer came. */
@@ -118,7 +118,7 @@ function describeDelivery({ facts }: NominationEvent, { people }: TimelineNames,
 function describeGrounds({ facts }: NominationEvent, language: Language): OptionalLine[] {
   const messages = timelineMessages[language];
   const { question, answer, refusal, reason, chair, chairReason } = facts;
-  const verdict = parseOfficeVerdict(facts["verdict"]);
+  const verdict = parseOfficeVerdict(facts.verdict);
   const showsReason = reason !== undefined && reason !== "" && !revealsBallots(facts);
 
   return [
@@ -160,8 +160,8 @@ export function listFreezeLines(
 ): string[] {
   if (!freezeEventKinds.includes(kind)) return [];
   const messages = freezeMessages[language];
-  const freezeKind = FreezeKind.safeParse(facts["freeze"]);
-  const outcome = FreezeOutcome.safeParse(facts["outcome"]);
+  const freezeKind = FreezeKind.safeParse(facts.freeze);
+  const outcome = FreezeOutcome.safeParse(facts.outcome);
   const { paper, note } = facts;
   const noteLabel = messages.note[kind === "frozen" ? "freeze" : "lift"];
   return [

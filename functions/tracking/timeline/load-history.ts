@@ -17,7 +17,7 @@ export async function loadFullHistory(
 ): Promise<readonly NominationTimelineEntry[]> {
   if (!findDeskSeat(viewer)) return history;
 
-  const ids = events.filter(({ kind }) => kind === "decision-drafted").flatMap(({ facts }) => facts["decision"] ?? []);
+  const ids = events.filter(({ kind }) => kind === "decision-drafted").flatMap(({ facts }) => facts.decision ?? []);
   const drafts = await Promise.all([...new Set(ids)].map((id) => decisions.find(id)));
   const cancellations = drafts
     .flatMap((draft) => draft?.cancelled ?? [])

@@ -133,15 +133,15 @@ function eventTitle(event: NominationEvent, language: Language): string {
   const { kind, facts, actor } = event;
   const messages = timelineMessages[language];
   if (kind === "reassigned") return reassignmentTitle(event, language);
-  if (kind === "lapsed" && event.facts["reason"] !== undefined) return messages.endedWithUnit;
-  if (kind === "passed-on" && facts["to"] === "administrator") return messages.administratorsAsked;
-  if (kind === "facts-confirmed" && facts["onPaper"] !== undefined)
-    return writingMessages[language][facts["onPaper"] === "compared" ? "compared" : "declared"];
+  if (kind === "lapsed" && event.facts.reason !== undefined) return messages.endedWithUnit;
+  if (kind === "passed-on" && facts.to === "administrator") return messages.administratorsAsked;
+  if (kind === "facts-confirmed" && facts.onPaper !== undefined)
+    return writingMessages[language][facts.onPaper === "compared" ? "compared" : "declared"];
 
   const isOnUnitsBehalf = actor.kind === "person" && actor.role !== "officer";
   if (isOnUnitsBehalf && (kind === "question-answered" || kind === "scored")) return messages.forUnit[kind];
 
-  const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts["kind"]).data;
+  const paper = kind === "submission-issued" && SubmissionKind.safeParse(facts.kind).data;
   return paper ? messages.sent[paper] : messages.events[kind];
 }
 

@@ -14,6 +14,6 @@ export const formatMeetingReason = (date: LocalDate, step: MeetingStep): string 
 
 /** A dossier moves with its meeting's record, which is stored as a reassignment. Undefined for any other event. */
 export function findMeetingStep({ kind, actor, facts }: NominationEvent): MeetingStep | undefined {
-  if (kind !== "reassigned" || actor.kind !== "system" || facts["stage"] !== "cluster-vote") return undefined;
-  return steps.find((step) => facts["reason"]?.endsWith(reasonEndings[step]));
+  if (kind !== "reassigned" || actor.kind !== "system" || facts.stage !== "cluster-vote") return undefined;
+  return steps.find((step) => facts.reason?.endsWith(reasonEndings[step]));
 }

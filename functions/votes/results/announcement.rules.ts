@@ -12,7 +12,7 @@ type Announcement = Verdict | { readonly name?: undefined; readonly event: Event
 
 /** Returns whether an event records a session's result. An extension names its session too. */
 export const isResultOfSession = ({ kind, facts }: Pick<ReadableEvent, "kind" | "facts">, sessionId: string): boolean =>
-  facts["session"] === sessionId && kind !== "vote-extended";
+  facts.session === sessionId && kind !== "vote-extended";
 
 /**
  * Maps a nominee's vote result to its announcement. Returns undefined if the nominee is frozen, withdrawn or in a

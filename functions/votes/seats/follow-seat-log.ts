@@ -20,10 +20,10 @@ export async function recordMissedHandovers(
   let session = stored;
   for (const holder of withCurrentHolders(stored).electorate) {
     for (const { actor, facts } of await loadMissedHandovers(deps, holder, log)) {
-      const next = await deps.registry.findPerson(facts["to"] ?? "");
+      const next = await deps.registry.findPerson(facts.to ?? "");
       if (!next) break;
       const by = actor.kind === "person" ? actor.personId : "system";
-      const recorded = await recordHandover(deps, session, { seat: holder, from: facts["from"] ?? "", next, by });
+      const recorded = await recordHandover(deps, session, { seat: holder, from: facts.from ?? "", next, by });
       session = recorded?.session ?? session;
     }
   }
@@ -41,9 +41,9 @@ async function loadMissedHandovers(
 ): Promise<SeatEvent[]> {
   const departures = log.filter(
     ({ kind, facts }) =>
-      (kind === "passed" || kind === "ended") && facts["role"] === role && facts["organisation"] === organisationId,
+      (kind === "passed" || kind === "ended") && facts.role === role && facts.organisation === organisationId,
   );
-  const departure = departures.findLast(({ facts }) => facts["from"] === personId);
+  const departure = departures.findLast(({ facts }) => facts.from === personId);
   if (departure?.kind !== "passed") return [];
 
   const terms = await registry.listSeatsByOrganisation(organisationId);
@@ -54,9 +54,7 @@ async function loadMissedHandovers(
 }
 
 function followChain(handover: SeatEvent, departures: readonly SeatEvent[]): SeatEvent[] {
-  const next = departures.find(
-    ({ number, facts }) => number > handover.number && facts["from"] === handover.facts["to"],
-  );
+  const next = departures.find(({ number, facts }) => number > handover.number && facts.from === handover.facts.to);
   return next?.kind === "passed" ? [handover, ...followChain(next, departures)] : [handover];
 }
 

@@ -258,7 +258,7 @@ function detectUndecidedVote(wait: DossierWait, { stalledSince }: Work): Stall |
   if (hasResumedSinceVote(nomination.wait)) return undefined;
 
   const vote = findLastStageEvent(wait, ["undecided"]);
-  if (vote) return buildStall(nomination, "undecided", vote.at, { why: UndecidedReason.parse(vote.facts["why"]) });
+  if (vote) return buildStall(nomination, "undecided", vote.at, { why: UndecidedReason.parse(vote.facts.why) });
 
   if (!events && recorded?.kind === "undecided") return recorded;
   return stalledSince === undefined ? undefined : buildStall(nomination, "undecided", stalledSince);

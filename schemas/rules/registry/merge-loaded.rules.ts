@@ -17,7 +17,7 @@ export function mergeLoadedRole(
   const role = { ...before, ...row };
   const endedOn = log
     .filter(({ kind, facts }) => (kind === "passed" || kind === "ended") && isAboutRole(row, facts))
-    .map(({ at, facts }) => facts["until"] ?? dayBefore(toLocalDate(at)))
+    .map(({ at, facts }) => facts.until ?? dayBefore(toLocalDate(at)))
     .find((day) => row.from <= day || before?.until === day);
   return endedOn === undefined ? role : { ...role, until: earlier(role.until, endedOn) };
 }
@@ -28,11 +28,11 @@ export function mergeLoadedRole(
  */
 export const mergeLoadedPerson = (row: Person, log: readonly Pick<SeatEvent, "kind" | "facts">[]): Person =>
   log
-    .filter(({ kind, facts }) => (kind === "corrected" || kind === "erased") && facts["person"] === row.id)
+    .filter(({ kind, facts }) => (kind === "corrected" || kind === "erased") && facts.person === row.id)
     .reduce<Person>((person, { kind, facts }) => {
       if (kind === "erased") return withoutContactData(person);
-      return person.name === facts["fromName"] && person.email === facts["fromEmail"]
-        ? { ...person, name: facts["toName"] ?? "", email: facts["email"] ?? "" }
+      return person.name === facts.fromName && person.email === facts.fromEmail
+        ? { ...person, name: facts.toName ?? "", email: facts.email ?? "" }
         : person;
     }, row);
 
@@ -42,7 +42,7 @@ export const mergeLoadedPerson = (row: Person, log: readonly Pick<SeatEvent, "ki
  */
 export function mergeLoadedDecisionMaker(row: Person, log: readonly Pick<SeatEvent, "kind" | "facts">[]): Person {
   const corrected = mergeLoadedPerson(row, log);
-  if (log.some(({ kind, facts }) => kind === "erased" && facts["person"] === row.id)) return corrected;
+  if (log.some(({ kind, facts }) => kind === "erased" && facts.person === row.id)) return corrected;
   const heldSeatAtAddress = seatsInLog(log).some(
     ({ personId, email }) => personId === row.id && email === corrected.email,
   );
@@ -57,6 +57,6 @@ export const mergeLoadedAward = (row: PastAward, before: PastAward | undefined):
   before?.decidedHere ? before : { ...before, ...row };
 
 const isAboutRole = ({ role, organisationId, personId }: PersonRole, facts: SeatEvent["facts"]) =>
-  facts["role"] === role && facts["organisation"] === organisationId && facts["from"] === personId;
+  facts.role === role && facts.organisation === organisationId && facts.from === personId;
 
 const earlier = (a: LocalDate | undefined, b: LocalDate): LocalDate => (a !== undefined && a < b ? a : b);

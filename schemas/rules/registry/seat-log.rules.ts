@@ -46,7 +46,7 @@ const parseSeats = (text: string): LoggedSeat[] =>
 /** Returns every decision-making seat recorded in the log events, past ones included, each in its latest state. */
 export function seatsInLog(events: readonly Pick<SeatEvent, "facts">[]): LoggedSeat[] {
   const latestByKey = new Map<string, LoggedSeat>();
-  for (const seat of events.flatMap(({ facts }) => parseSeats(facts["seats"] ?? ""))) {
+  for (const seat of events.flatMap(({ facts }) => parseSeats(facts.seats ?? ""))) {
     latestByKey.set(loggedSeatKey(seat), seat);
   }
   return [...latestByKey.values()];

@@ -56,7 +56,7 @@ function endsSilently(before: DossierRecord, { nomination, stage }: DossierRecor
     nomination.allianceId !== before.nomination.allianceId ||
     changes.some(
       ({ kind, after }) =>
-        kind === "event" && after.nominationId === nomination.id && after.facts["reason"]?.startsWith("Sáp nhập:"),
+        kind === "event" && after.nominationId === nomination.id && after.facts.reason?.startsWith("Sáp nhập:"),
     );
   // The reviewers share a returned paper dossier from its first reminder, which a day off can postpone.
   const isPostponed = state === "returned" && nomination.due !== due;

@@ -41,7 +41,7 @@ it("extends a season with a reason, and extends its campaign to match", async ()
   });
   expect(await deps.registry.findCampaign("phong-trao")).toMatchObject({ until: "2026-01-15" });
   const log = await deps.seatChanges.listEvents();
-  const entries = log.filter(({ facts }) => facts["season"] === "nam-2022");
+  const entries = log.filter(({ facts }) => facts.season === "nam-2022");
   expect(entries).toMatchObject([{ kind: "corrected", facts: { reason: "Các tỉnh đề nghị" } }]);
 });
 

@@ -198,7 +198,7 @@ describe("secret ballots", () => {
       checkAnnouncedResults(session, [
         { nomination, events: [checkedEvent], stages: [], files: [], dossiers: [] },
       ]).differences.filter((line) => line.includes("in the chain"));
-    expect(older.facts["reason"]).toContain("0/4");
+    expect(older.facts.reason).toContain("0/4");
     expect(aboutResult(event!)).toEqual([]);
     expect(aboutResult(older)).toEqual([]);
     expect(aboutResult({ ...older, facts: { ...older.facts, agree: "1" } })).not.toEqual([]);

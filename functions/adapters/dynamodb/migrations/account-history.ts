@@ -83,7 +83,7 @@ async function loadEntries(table: WorkTable): Promise<Entry[]> {
 }
 
 const isAbout = ({ facts }: Entry, { role, organisationId }: PersonRole): boolean =>
-  facts["organisation"] === organisationId && (facts["role"] ?? "").split(" ").includes(role);
+  facts.organisation === organisationId && (facts.role ?? "").split(" ").includes(role);
 
 /** A merger continues a term at the new alliance, and does not count as a new appointment. */
 const isCopy = (term: PersonRole, terms: readonly PersonRole[]): boolean =>
@@ -98,12 +98,12 @@ const isCopy = (term: PersonRole, terms: readonly PersonRole[]): boolean =>
 /** The stored term does not say when its stand-in was named, and a later term may have replaced it. */
 function toStandInNaming(entry: Entry) {
   const { kind, facts, actor, proposal, day, number } = entry;
-  if (kind !== "appointed" || facts["until"] === undefined || actor.kind !== "person") return [];
+  if (kind !== "appointed" || facts.until === undefined || actor.kind !== "person") return [];
   const from = proposal?.standsIn?.from ?? day;
   const term = PersonRole.parse({
-    role: facts["role"],
-    organisationId: facts["organisation"],
-    personId: facts["to"],
+    role: facts.role,
+    organisationId: facts.organisation,
+    personId: facts.to,
     from: from > day ? from : day,
     givenBy: [...(proposal ? [proposal.by.personId] : []), actor.personId],
     isStandIn: true,

@@ -35,9 +35,9 @@ export async function buildCopyWrites(
 ): Promise<TableWrite[]> {
   const events = person ? await loadSeatEvents(table) : [];
   const formerAddresses = events.flatMap(({ kind, facts }) =>
-    kind === "corrected" && facts["person"] === person?.id ? (facts["fromEmail"] ?? []) : [],
+    kind === "corrected" && facts.person === person?.id ? (facts.fromEmail ?? []) : [],
   );
-  const proposalIds = new Set(events.flatMap(({ facts }) => facts["proposal"] ?? []));
+  const proposalIds = new Set(events.flatMap(({ facts }) => facts.proposal ?? []));
   const [current, former, proposals] = await Promise.all([
     listCopies(table, email),
     mapInBatches([...new Set(formerAddresses)], (address) => listCopies(table, address)),

@@ -41,13 +41,13 @@ export function dynamoRegistrySheets(table: WorkTable, clock: Clock): RegistrySh
     const { items, next } = await loadSeatEventPage(table, { after: seen, limit: maxEventsToCheck });
     if (next !== undefined) return true;
 
-    const ids = new Set(items.flatMap(({ facts }) => facts["organisation"] ?? []));
+    const ids = new Set(items.flatMap(({ facts }) => facts.organisation ?? []));
     const touched = await table.getMany(Organisation, [...ids].map(keys.organisation));
     return (
       items.some(({ kind }) => kind === "loaded") ||
-      items.some(({ facts }) => officerIds.has(facts["person"] ?? facts["to"] ?? "")) ||
+      items.some(({ facts }) => officerIds.has(facts.person ?? facts.to ?? "")) ||
       touched.some(({ province }) => provinces.includes(province)) ||
-      items.some(({ facts }) => facts["provinces"]?.split(", ").some((province) => provinces.includes(province)))
+      items.some(({ facts }) => facts.provinces?.split(", ").some((province) => provinces.includes(province)))
     );
   };
 

@@ -196,7 +196,7 @@ export async function buildImportEvent(
 
   const file = sha256Hex(canonicalJson({ roles, people }));
   const events = await loadSeatEvents(table);
-  if (events.findLast(({ kind }) => kind === "loaded")?.facts["file"] === file) return undefined;
+  if (events.findLast(({ kind }) => kind === "loaded")?.facts.file === file) return undefined;
 
   const filled = roles.filter(({ role }) => isDecidingRole(role));
   const changedEmails = await findSeatsWithNewEmail(table, people);

@@ -57,7 +57,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: ResolveRequest): P
       const standing = findStandingFinding(history, shownRivalId);
       if (standing) {
         const authorId = standing.actor.kind === "person" ? standing.actor.personId : undefined;
-        const isRepeat = authorId === seat.personId && standing.facts["reason"] === grounds;
+        const isRepeat = authorId === seat.personId && standing.facts.reason === grounds;
         if (isRepeat) return routes.nomination(id);
 
         const author = authorId === undefined ? undefined : await deps.registry.findPerson(authorId);
@@ -75,7 +75,7 @@ async function serveDuplicateForm(deps: ResolveDeps, request: ResolveRequest): P
 /** Finds the event that has already settled the question: a withdrawal, or a finding about the same rival. */
 function findStandingFinding(history: readonly NominationEvent[], rivalId: string): NominationEvent | undefined {
   return history.findLast(
-    ({ kind, facts }) => kind === "withdrawn" || (kind === "told-apart" && facts["rival"] === rivalId),
+    ({ kind, facts }) => kind === "withdrawn" || (kind === "told-apart" && facts.rival === rivalId),
   );
 }
 

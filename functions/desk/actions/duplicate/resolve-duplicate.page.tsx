@@ -98,7 +98,7 @@ export function StandingFindingPage({ id, standing: { kind, at, facts }, author,
   const { standing } = duplicateMessages[language];
   const sentences = [
     standing[kind === "withdrawn" ? "closed" : "toldApart"](author ?? standing.somebody, formatDateTime(at, language)),
-    facts["reason"] !== undefined && `“${facts["reason"]}”`,
+    facts.reason !== undefined && `“${facts.reason}”`,
     standing.unsaved,
   ];
   const back = { href: routes.nomination(id), label: dossierMessages[language].back };

@@ -40,12 +40,10 @@ function isSameAction({ kind, facts, actor }: NominationEvent, action: FreezeAct
   if (actor.kind !== "person" || actor.personId !== personId) return false;
   if (action.act === "lift") {
     const { outcome, note } = action;
-    return facts["outcome"] === outcome && facts["note"] === note;
+    return facts.outcome === outcome && facts.note === note;
   }
   const { mark } = action;
-  return (
-    kind === "frozen" && facts["freeze"] === mark.kind && facts["paper"] === mark.paper && facts["note"] === mark.note
-  );
+  return kind === "frozen" && facts.freeze === mark.kind && facts.paper === mark.paper && facts.note === mark.note;
 }
 
 /** A nomination after a freeze action, with the event to record. */

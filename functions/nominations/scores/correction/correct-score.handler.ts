@@ -82,7 +82,7 @@ function correct(deps: CorrectionDeps, context: Context): Promise<Reply> {
       if (!waiting && !changesScore(nomination, asked)) {
         if (!hasChangedSinceShown(context)) return { errors: refuseUnchanged(language, nomination) };
         const outcome = await findOutcomeSinceShown(deps, context);
-        const isRepeat = outcome?.kind === "score-corrected" && outcome.facts["reason"] === reason;
+        const isRepeat = outcome?.kind === "score-corrected" && outcome.facts.reason === reason;
         return answerSettled(request.pageContext, routes.nomination(id), { isRepeat, form: correction });
       }
       if (lock || waiting || hasChangedSinceShown(context)) return show(deps, context, { correction }, 409);

@@ -107,7 +107,7 @@ export async function loadDeclinedProposals(
 ): Promise<Proposal[]> {
   if (emails.length === 0) return [];
   const ids = (await seatChanges.listEvents()).flatMap(({ kind, facts }) =>
-    kind === "refused" && emails.includes(facts["email"] ?? "") ? (facts["proposal"] ?? []) : [],
+    kind === "refused" && emails.includes(facts.email ?? "") ? (facts.proposal ?? []) : [],
   );
   return (await mapInBatches(ids, seatChanges.find)).filter((one) => one !== undefined).filter(givesSeat);
 }

@@ -188,10 +188,10 @@ function compareWithLog(
     form,
     isAbout: ({ kind, facts }) =>
       (kind === "ended" || kind === "passed") &&
-      facts["role"] === seat.role &&
-      facts["organisation"] === seat.organisationId &&
-      facts["from"] === input.get("from"),
-    isSame: ({ kind, facts, at }) => kind === "ended" && until !== undefined && facts["until"] === toLastDay(until, at),
+      facts.role === seat.role &&
+      facts.organisation === seat.organisationId &&
+      facts.from === input.get("from"),
+    isSame: ({ kind, facts, at }) => kind === "ended" && until !== undefined && facts.until === toLastDay(until, at),
   });
 }
 

@@ -21,7 +21,7 @@ export function describeSeasonChanges(facts: SeatEvent["facts"], language: Langu
     ["councilMeets", councilMeets, formatShortDate],
     ["campaign", campaign, String],
     ["awards", awards, formatAwards],
-    ["flags", facts["ownedBy"] === undefined ? flags : provincial.flags, String],
+    ["flags", facts.ownedBy === undefined ? flags : provincial.flags, String],
     ["merits", provincial.merits, String],
     ["published", published, String],
     ["pledge", pledge.label, (value) => (value === "optional" ? pledge.optional : pledge.required)],

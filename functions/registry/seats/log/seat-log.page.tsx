@@ -70,19 +70,19 @@ export function SeatLogPage({ events, next, end, names }: Props) {
  * address nor the end date.
  */
 const isPasskeyEvent = ({ facts }: SeatEvent): boolean =>
-  facts["to"] !== undefined && facts["to"] === facts["from"] && !facts["fromEmail"] && !facts["until"];
+  facts.to !== undefined && facts.to === facts.from && !facts.fromEmail && !facts.until;
 
 function eventTitle(event: SeatEvent, language: Language): string {
   const messages = seatLogMessages[language];
   const { kinds, mergerKinds, unmergerKinds, passkeyKinds, recordKinds, regulationKinds } = messages;
   const { kind, facts } = event;
   if (kind !== "proposed" && kind !== "refused") return kinds[kind];
-  if (facts["nomination"] !== undefined) return messages.refusalKinds[kind];
-  if (facts["until"] !== undefined) return messages.endingKinds[kind];
-  if (facts["undone"] !== undefined) return unmergerKinds[kind];
-  if (facts["merges"] !== undefined) return mergerKinds[kind];
-  if (facts["regulates"] !== undefined) return regulationKinds[kind];
-  if (facts["fromEmail"] !== undefined) return recordKinds[kind];
+  if (facts.nomination !== undefined) return messages.refusalKinds[kind];
+  if (facts.until !== undefined) return messages.endingKinds[kind];
+  if (facts.undone !== undefined) return unmergerKinds[kind];
+  if (facts.merges !== undefined) return mergerKinds[kind];
+  if (facts.regulates !== undefined) return regulationKinds[kind];
+  if (facts.fromEmail !== undefined) return recordKinds[kind];
   return (isPasskeyEvent(event) ? passkeyKinds : kinds)[kind];
 }
 
@@ -94,12 +94,12 @@ type DetailProps = {
 function EventDetail(props: DetailProps) {
   const { kind, facts } = props.event;
   if (kind === "begun" || kind === "loaded") return <SnapshotDetail {...props} />;
-  if (facts["nomination"]) return <NominationLink id={facts["nomination"]} />;
-  if (kind === "erased") return <p>{nameOf(facts["person"], props.names)}</p>;
+  if (facts.nomination) return <NominationLink id={facts.nomination} />;
+  if (kind === "erased") return <p>{nameOf(facts.person, props.names)}</p>;
   if (kind === "listed") return <ImportDetail {...props} />;
-  if (kind === "corrected" && isVacatedAddress(facts["email"] ?? "")) return <PassedMailboxDetail {...props} />;
+  if (kind === "corrected" && isVacatedAddress(facts.email ?? "")) return <PassedMailboxDetail {...props} />;
   if (findSubjectName(facts) !== undefined || kind === "corrected") return <RecordChangeDetail {...props} />;
-  if (facts["fromEmail"] !== undefined) return <ProposedCorrectionDetail {...props} />;
+  if (facts.fromEmail !== undefined) return <ProposedCorrectionDetail {...props} />;
   return <SeatChangeDetail {...props} />;
 }
 
@@ -111,7 +111,7 @@ function SnapshotDetail({ event, names }: DetailProps) {
   const seats = seatsInLog([event]);
   return (
     <>
-      {kind === "loaded" && <p>{messages.loaded(facts["roles"] ?? "", facts["people"] ?? "")}</p>}
+      {kind === "loaded" && <p>{messages.loaded(facts.roles ?? "", facts.people ?? "")}</p>}
       {seats.length > 0 && <p>{messages.deciding}</p>}
       <BulletList
         items={seats.map(({ role, personId, email }) =>
@@ -143,7 +143,7 @@ function ImportDetail({ event: { facts } }: DetailProps) {
 
 function PassedMailboxDetail({ event: { facts } }: DetailProps) {
   const messages = seatLogMessages[usePageContext().language];
-  return <p>{messages.mailboxPassed(facts["fromName"] ?? "", facts["fromEmail"] ?? "")}</p>;
+  return <p>{messages.mailboxPassed(facts.fromName ?? "", facts.fromEmail ?? "")}</p>;
 }
 
 function RecordChangeDetail({ event: { kind, facts } }: DetailProps) {
@@ -168,7 +168,7 @@ function ProposedCorrectionDetail({ event: { facts } }: DetailProps) {
   return (
     <>
       <p>{formatCorrection(facts)}</p>
-      {facts["reason"] && <p>{messages.reason(facts["reason"])}</p>}
+      {facts.reason && <p>{messages.reason(facts.reason)}</p>}
     </>
   );
 }
@@ -204,7 +204,7 @@ function describeSeatChange(event: SeatEvent, names: Props["names"], language: L
 
 /** Returns the name of the record, merger or regulation that an event is about. */
 function findSubjectName(facts: SeatEvent["facts"]): string | undefined {
-  return facts["name"] ?? facts["merges"] ?? facts["regulates"];
+  return facts.name ?? facts.merges ?? facts.regulates;
 }
 
 function nameOf(id: string | undefined, names: Props["names"]): string {
@@ -212,7 +212,7 @@ function nameOf(id: string | undefined, names: Props["names"]): string {
 }
 
 const formatCorrection = (facts: SeatEvent["facts"]): string =>
-  `${facts["fromName"] ?? ""}, ${facts["fromEmail"] ?? ""} → ${facts["toName"] ?? ""}, ${facts["email"] ?? ""}`;
+  `${facts.fromName ?? ""}, ${facts.fromEmail ?? ""} → ${facts.toName ?? ""}, ${facts.email ?? ""}`;
 
 /** Translates a space-separated list of roles; one event may assign several. */
 const formatRoleNames = (text: string, language: Language): string =>

@@ -56,10 +56,10 @@ async function loadNames(
 ): Promise<ReadonlyMap<string, string>> {
   const actors = events.flatMap(({ actor }) => (actor.kind === "person" ? [actor.personId] : []));
   const holders = seatsInLog(events).map(({ personId }) => personId);
-  const erased = events.flatMap(({ kind, facts }) => (kind === "erased" ? (facts["person"] ?? []) : []));
+  const erased = events.flatMap(({ kind, facts }) => (kind === "erased" ? (facts.person ?? []) : []));
   const [people, organisations] = await Promise.all([
     registry.findPeople([...actors, ...holders, ...erased]),
-    registry.findOrganisations(events.flatMap(({ facts }) => facts["organisation"] ?? [])),
+    registry.findOrganisations(events.flatMap(({ facts }) => facts.organisation ?? [])),
   ]);
   return new Map([...people, ...organisations].map(({ id, name }) => [id, name]));
 }

@@ -21,7 +21,7 @@ export function findVoterChanges(
 ): FoundChange[] {
   const events = log.filter(({ at }) => toLocalDate(at) >= since);
   const authorsOf = ({ actor, facts }: SeatEvent): string[] => {
-    const proposal = log.find((other) => other.kind === "proposed" && other.facts["proposal"] === facts["proposal"]);
+    const proposal = log.find((other) => other.kind === "proposed" && other.facts.proposal === facts.proposal);
     return [proposal?.actor, actor].flatMap((one) => (one?.kind === "person" ? [one.personId] : []));
   };
   return voters.flatMap((voter) => {
@@ -43,13 +43,13 @@ function classify(
   { kind, facts }: SeatEvent,
   { personId, role, organisationId }: Voter,
 ): VoterChange["kind"] | undefined {
-  if (kind === "corrected" && facts["person"] === personId && facts["email"] !== facts["fromEmail"]) return "address";
-  if (kind === "loaded" && facts["readdressed"]?.split(" ").includes(personId)) return "address";
+  if (kind === "corrected" && facts.person === personId && facts.email !== facts.fromEmail) return "address";
+  if (kind === "loaded" && facts.readdressed?.split(" ").includes(personId)) return "address";
   // The term of a unit that joined names nobody who gave it.
-  if (kind === "added" && facts["to"] === personId) return "appointed";
-  const isAtSeat = facts["role"] === role && facts["organisation"] === organisationId;
+  if (kind === "added" && facts.to === personId) return "appointed";
+  const isAtSeat = facts.role === role && facts.organisation === organisationId;
   if (kind !== "ended" || !isAtSeat) return undefined;
-  if (facts["from"] === personId) return "left";
+  if (facts.from === personId) return "left";
   // A unit's vote falls to its next officer. Any other seat has a ballot for each holder.
   return role === "officer" ? "colleague-left" : undefined;
 }

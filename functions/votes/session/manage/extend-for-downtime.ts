@@ -46,7 +46,7 @@ export async function logDowntimeExtension(
       const before = await deps.nominations.find(nominationId);
       if (!before || before.state === "closed") return;
       const isRecorded = (await deps.nominations.listEvents(nominationId)).some(
-        (event) => event.kind === "vote-extended" && event.facts["to"] === to,
+        (event) => event.kind === "vote-extended" && event.facts.to === to,
       );
       if (isRecorded) return;
       const at = deps.clock.now();

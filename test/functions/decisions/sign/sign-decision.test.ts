@@ -167,9 +167,7 @@ describe("the chairman's signing link", () => {
     expect(deps.mails.at(-1)?.to.email).toBe(deputy.email);
     token = deps.signToken();
     const { page } = await openLink();
-    expect(page.querySelector(".signed")?.textContent).toBe(
-      "TM. BAN CHẤP HÀNH\nKT. CHỦ TỊCH\nPHÓ CHỦ TỊCHTrần Thị Phó",
-    );
+    expect(page.querySelector(".signed")?.text).toBe("TM. BAN CHẤP HÀNH\nKT. CHỦ TỊCH\nPHÓ CHỦ TỊCHTrần Thị Phó");
     await openLink(await loadSigningForm());
     const signed = await deps.getDecision(id);
     expect(signed.approval).toMatchObject({ name: "Trần Thị Phó", signsAs: "deputy" });

@@ -62,7 +62,7 @@ it("a unit's self-assessment replaces the score sheet file and is hashed with th
   expect((await score(full)).status).toBe(303);
   expect((await score(full)).status).toBe(303);
   const events = await deps.nominations.listEvents(id);
-  expect(events.map(({ facts }) => facts["score"])).toEqual(["–", "95"]);
+  expect(events.map(({ facts }) => facts.score)).toEqual(["–", "95"]);
 
   expect((await submit()).outcome).toBe("submitted");
   expect((await deps.nominations.find(id))?.scoreSheet?.check).toEqual({

@@ -292,7 +292,7 @@ describe("a council member's request", () => {
     ];
     for (const reply of opened) expect(parsePage(reply).location).toContain(params.file);
     const events = await deps.nominations.listEvents(id);
-    expect(events.at(-1)?.facts["addendum"]).toContain(deps.hasher("ocop.pdf"));
+    expect(events.at(-1)?.facts.addendum).toContain(deps.hasher("ocop.pdf"));
     expect([await deps.nominations.listFiles(id), await deps.loadSession(1)]).toEqual(before);
   });
 

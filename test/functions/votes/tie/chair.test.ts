@@ -82,11 +82,7 @@ describe("a tie after two rounds", () => {
       chairDecision: { by: "council-1", name: "Ủy viên 1", reason },
     });
     const chairEvents = async (number: number) =>
-      (await deps.nominations.listEvents(id(number))).map(({ kind, facts }) => [
-        kind,
-        facts["chair"],
-        facts["chairReason"],
-      ]);
+      (await deps.nominations.listEvents(id(number))).map(({ kind, facts }) => [kind, facts.chair, facts.chairReason]);
     expect(await chairEvents(4)).toEqual([["voted", "Ủy viên 1", reason]]);
     expect(await chairEvents(5)).toEqual([["not-chosen", "Ủy viên 1", reason]]);
     expect((await chairPage(token)).status).toBe(200);
@@ -98,7 +94,7 @@ describe("a tie after two rounds", () => {
 
     const [lost] = await deps.nominations.listEvents(id(5));
     const mail = deps.mails.find(({ kind }) => kind === "result-told");
-    for (const text of [lost!.facts["reason"], mail!.text.replaceAll(/\s+/gu, " ")]) {
+    for (const text of [lost!.facts.reason, mail!.text.replaceAll(/\s+/gu, " ")]) {
       expect(text).toContain("Chủ tịch Hội đồng Thi đua - Khen thưởng quyết định chọn đối tượng khác.");
       expect(text).not.toMatch(/chủ tọa/iu);
     }

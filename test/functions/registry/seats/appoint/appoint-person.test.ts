@@ -116,7 +116,7 @@ it("lets the first administrator fill every seat of a new system, and logs the d
     expect((await appoint(nationalAllianceId, role, email)).status).toBe(303);
     expect(await holderEmails(nationalAllianceId, role)).toEqual([email]);
   }
-  const seats = (await deps.seatChanges.listEvents()).map(({ facts }) => facts["seats"] ?? "");
+  const seats = (await deps.seatChanges.listEvents()).map(({ facts }) => facts.seats ?? "");
   expect(seats.join("\n")).toContain("chairman@vca.example");
 });
 
