@@ -8,6 +8,7 @@ import { launchBrowser } from "../support/browser.ts";
 import { officerOf } from "../support/cooperatives.ts";
 import { findPageProblems } from "../support/find-page-problems.ts";
 import { openBrowserPage } from "../support/open-browser-page.ts";
+import { skipReloadDelay } from "../support/skip-reload-delay.ts";
 import { watchPage } from "../support/watch-page.ts";
 
 const stage = inject("stage");
@@ -51,6 +52,7 @@ it("uploads a file when it is chosen, shows progress, then the page with the acc
 it("explains why a file was rejected and offers the upload field again", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
+  await skipReloadDelay(page);
   await page.goto(`${files}?open=tax-confirmation`);
   await page.locator("#tax-confirmation-file").setInputFiles({
     name: "xac-nhan.pdf",
@@ -66,6 +68,7 @@ it("explains why a file was rejected and offers the upload field again", async (
 it("uploads several pages in name order, even after the presigned form expired, and turns one", async () => {
   await using visit = await openBrowserPage(browser, stage.url, { as });
   const { page } = visit;
+  await skipReloadDelay(page);
   await page.goto(`${files}?open=tax-confirmation`);
   await page.route(
     stage.store,
@@ -104,6 +107,7 @@ const listPages = (page: Page) => page.locator("#tax-confirmation .file[id] .fil
 
 /** Replaces the paper by three photos, and loses the line at the second. Returns the old pages. */
 async function cutReplacement(page: Page, name: string) {
+  await skipReloadDelay(page);
   await page.goto(`${files}?replace=tax-confirmation`);
   const old = await listPages(page);
   let uploads = 0;
