@@ -1,6 +1,7 @@
 // @module-tag premerge
 
-import { expect, inject, it } from "vitest";
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import type { LinkDraft } from "#functions/platform/pure/page-context.ts";
 import { ballotForm } from "#functions/votes/ballot/ballot-form.rules.ts";
 import { BallotReviewPage } from "#functions/votes/ballot/ballot-review.page.tsx";
@@ -14,6 +15,12 @@ import { openBrowserPage } from "../support/open-browser-page.ts";
 
 const candidates = Array.from({ length: 14 }, (_, index) => aCandidate(index + 1, { award: "MEDAL_COOP" }));
 const session = aSession({}, { body: "council", candidates });
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchBrowser();
+});
+afterAll(() => browser.close());
 
 function renderBallot(path: string, linkDraft: LinkDraft | undefined, requestedIds: string[], Page = BallotPage) {
   const paper = withGroups(buildBallotPaper(session, aVoter(1), 1), requestedIds);
@@ -32,7 +39,6 @@ function renderBallot(path: string, linkDraft: LinkDraft | undefined, requestedI
 }
 
 it("shares a ballot's draft between one person's links, until a page calls it obsolete", async () => {
-  await using browser = await launchBrowser();
   await using visit = await openBrowserPage(browser, inject("stage").url);
   const { page } = visit;
   // The shared host serves only the assets, because other files need its ballots uncast.
@@ -56,7 +62,6 @@ it("shares a ballot's draft between one person's links, until a page calls it ob
 });
 
 it("shows an answer from one tab in the other, and erases it there once the ballot is cast", async () => {
-  await using browser = await launchBrowser();
   await using visit = await openBrowserPage(browser, inject("stage").url);
   const context = visit.page.context();
   await context.route("**/ballot/*", (route) => {
