@@ -17,7 +17,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { manifest } from "#functions/manifest.ts";
-import { replacedCdkEnv } from "#test/support/child-env.ts";
+import { compileCacheFolder, replacedCdkEnv } from "#test/support/child-env.ts";
 import { aReadyAccount, requiredSettings, startFakeAccount } from "../fake-account.ts";
 import { installPackage } from "./install-package.ts";
 
@@ -199,6 +199,9 @@ exec node_modules/aws-cdk/bin/cdk synth --quiet --no-notices --no-lookups "$@"
     const { stderr } = await run(["deploy", ...requiredSettings], {
       ...account.env,
       ...replacedCdkEnv,
+      NODE_COMPILE_CACHE: compileCacheFolder,
+      // `stack/rules.test.ts` and the rehearsal's synthesis run the CDK's slow validator on the same templates.
+      CDK_VALIDATION: "false",
     });
     expect(stderr).toContain("Enter these records in the DNS of suyton.example");
 
