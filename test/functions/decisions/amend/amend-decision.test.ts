@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { parse } from "node-html-parser";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { amendDecision } from "#functions/decisions/amend/amend-decision.handler.ts";
 import { startAmendment, type AmendmentInput } from "#functions/decisions/amend/start-amendment.ts";
 import { cancelDecision } from "#functions/decisions/cancel/cancel-decision.handler.ts";
@@ -28,8 +28,11 @@ const at = "2022-11-10T03:00:00.000Z";
 let deps: Awaited<ReturnType<typeof decisionFixture>>;
 let idCounter = 700;
 const newId = () => anId("d", (idCounter += 1));
+/** Publishing a decision revisits each open dossier of its unit, so leftovers would slow every later test. */
+let reset: () => void;
 beforeAll(async () => {
   deps = await decisionFixture();
+  reset = deps.keep();
 });
 afterAll(() => deps.close());
 
@@ -73,6 +76,10 @@ const loadAwards = async ({ awardees }: Decision) =>
   (await deps.registry.listPastAwards("htx-quy-anh")).filter(({ nominee }) => nominee === awardees[0]!.nominee.name);
 
 describe("amending an issued decision", () => {
+  beforeEach(() => {
+    reset();
+  });
+
   it.each([
     ["revocation", aRevocation, "award-lost", "Đã thu hồi"],
     ["correction", aNameCorrection, "notice", "Đã đính chính"],
@@ -212,7 +219,10 @@ describe("amending an issued decision", () => {
     const faults = await withEveryFault(
       deps,
       async () => {
-        const one = aRevocation(await createPublishedDecision(1));
+        const original = await createPublishedDecision(1);
+        // The revocation is noted on the awardee's next dossier, and those calls must fail too.
+        await deps.nominate({ nominee: original.awardees[0]!.nominee });
+        const one = aRevocation(original);
         await start(one);
         await sign(one.id);
         signed = await deps.getDecision(one.id);
@@ -249,6 +259,7 @@ describe("the pages of an amended decision", () => {
   let original: Decision;
   let revoking: Decision;
   beforeAll(async () => {
+    reset();
     original = await createPublishedDecision();
     revoking = await completeAmendment(aRevocation(original));
   });
@@ -354,6 +365,10 @@ describe("the pages of an amended decision", () => {
 });
 
 describe("the amendment form", () => {
+  beforeEach(() => {
+    reset();
+  });
+
   const viewer = aViewer("desk");
   const post = async (decision: Decision, act: string, fields: [string, string][]) => {
     const form = new URLSearchParams(fields);

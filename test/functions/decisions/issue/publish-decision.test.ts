@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { issueDecision } from "#functions/decisions/issue/issue-decision.handler.ts";
 import { publishDecision } from "#functions/decisions/issue/publish-decision.handler.ts";
 import { resumeWorkflow } from "#functions/nominations/lifecycle/answer-stage.ts";
@@ -10,10 +10,10 @@ import { decisionFixture } from "../decision-fixture.ts";
 
 describe("publishing a decision", () => {
   let deps: Awaited<ReturnType<typeof decisionFixture>>;
-  beforeAll(async () => {
+  beforeEach(async () => {
     deps = await decisionFixture();
   });
-  afterAll(() => deps.close());
+  afterEach(() => deps.close());
 
   const createIssuedDecision = async (nominees = 2) => {
     const { id } = await deps.createApproved(nominees);
@@ -94,7 +94,12 @@ describe("publishing a decision", () => {
   it("publishes exactly once when any single call fails, before or after taking effect", async () => {
     const faults = await withEveryFault(
       deps,
-      () => createIssuedDecision(1),
+      async () => {
+        const decision = await createIssuedDecision(1);
+        // The award is noted on the awardee's other dossier, and those calls must fail too.
+        await deps.nominate({ nominee: decision.awardees[0]!.nominee });
+        return decision;
+      },
       (faulty, { id }) => publishDecision(faulty, { decisionId: id }),
       async ({ id, awardees, number }) => {
         expect((await deps.getDecision(id)).state).toBe("published");
