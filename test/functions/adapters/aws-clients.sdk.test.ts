@@ -37,7 +37,10 @@ const serve = async (respond: (response: ServerResponse, body: string, count: nu
   vi.stubEnv("AWS_ACCESS_KEY_ID", "test");
   vi.stubEnv("AWS_SECRET_ACCESS_KEY", "test");
   vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
+  // The SDK pauses before a retry for a random share of a growing limit.
+  const random = vi.spyOn(Math, "random").mockReturnValue(0);
   onTestFinished(() => {
+    random.mockRestore();
     vi.unstubAllEnvs();
     server.close();
     server.closeAllConnections();
