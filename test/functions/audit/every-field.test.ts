@@ -9,12 +9,16 @@ import { checkRecordDigests } from "#functions/audit/checks/check-record-digests
 import { tryRead, loadNominationRecords } from "#functions/audit/verify/read-records.ts";
 import { verifyCheckpoints } from "#functions/audit/verify/verify-checkpoints.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import type { LoadedCheckpoint } from "#schemas/audit/checkpoint.ts";
 import { anId } from "#test/support/a-session.ts";
 import { startDecidedSeason } from "./decided-season-fixture.ts";
 
 let season: Awaited<ReturnType<typeof startDecidedSeason>>;
+/** They lie in the bucket, which this test does not change. */
+let checkpoints: readonly LoadedCheckpoint[];
 beforeAll(async () => {
   season = await startDecidedSeason();
+  checkpoints = await season.deps.checkpoints.listAll();
 });
 afterAll(async () => {
   await season.close();
@@ -65,7 +69,9 @@ const queryPartition = async ({ PK }: ItemKey): Promise<(ItemKey & Record<string
 
 /** Verifies the table records only; files, ballots and documents have their own tests. */
 const differences = async (): Promise<string[]> => {
-  const { deps, decisionId, sessionId } = season;
+  const { decisionId, sessionId } = season;
+  const listAll = () => Promise.resolve(checkpoints);
+  const deps = { ...season.deps, checkpoints: { ...season.deps.checkpoints, listAll } };
   const read = await loadNominationRecords(deps, [anId("n", 1)]);
   const session = await tryRead("the session", () => deps.sessions.find(sessionId));
   const decision = await tryRead("the decision", () => deps.decisions.find(decisionId));

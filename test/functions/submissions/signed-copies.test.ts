@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { jsx } from "hono/jsx";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { inspectFile } from "#functions/adapters/inspection/inspect-file.ts";
 import { verifySubmissions } from "#functions/audit/verify/verify-submissions.ts";
 import { pinUploads } from "#functions/nominations/dispatch/submission-files.rules.ts";
@@ -30,15 +30,24 @@ const doubtTexts = signatureDoubtMessages.vi;
 let deps: SubmissionFixture;
 let id: string;
 let drawn: Uint8Array;
-beforeEach(async () => {
+let restore: () => void;
+let firstId: string;
+beforeAll(async () => {
   deps = await submissionFixture();
   const nomination = await deps.saveAtDispatch({ id: nominationId });
   id = await deps.drawProposal("lan", nomination, { number: "7", addressee: "Chủ tịch tỉnh" });
   drawn = deps.objects.get((await find()).drawn.key)!;
   const [scan] = await deps.submissions.listFiles(id);
   await deps.request("lan", id, { fields: { remove: scan!.id } });
+  firstId = id;
+  restore = deps.keep();
 });
-afterEach(() => deps.close());
+beforeEach(() => {
+  vi.restoreAllMocks();
+  restore();
+  id = firstId;
+});
+afterAll(() => deps.close());
 
 const find = async () => (await deps.submissions.find(id))!;
 const open = async () => parsePage(await deps.request("lan", id));

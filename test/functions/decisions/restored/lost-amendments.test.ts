@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { checkAmendments } from "#functions/audit/checks/check-amendments.rules.ts";
 import { verifyRowsOfDecision } from "#functions/audit/verify/verify-award-rows.ts";
 import { verifyAgainstSignedFile } from "#functions/audit/verify/verify-signed.ts";
@@ -28,9 +28,6 @@ beforeAll(async () => {
   original = await deps.draft([await deps.nominate(senders), await deps.nominate(senders)]);
   ids = original.awardees.map(({ nominationId }) => nominationId);
   reset = deps.keep();
-});
-beforeEach(() => {
-  reset();
 });
 afterAll(() => deps.close());
 
@@ -86,73 +83,88 @@ async function loadStanding() {
   };
 }
 
-it.each(
-  [[0], [0, 1], [1, 0], [0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]].map((order) => [order]),
-)(
-  "restores the dossier, the certificate and the register from amendments that come back in the order %j",
-  async (order) => {
+describe.each([
+  { count: 1, orders: ["0"] },
+  { count: 2, orders: ["01", "10"] },
+  { count: 3, orders: ["012", "021", "102", "120", "201", "210"] },
+])("$count lost amendments", ({ count, orders }) => {
+  const pdfs: string[] = [];
+  let expected: Awaited<ReturnType<typeof loadStanding>>;
+  let loseDisk: () => void;
+  beforeAll(async () => {
+    reset();
     await issue(original.id);
-    const loseDisk = deps.keep();
-    const pdfs = [];
-    for (const act of acts.slice(0, order.length)) pdfs.push(await issue(await draftAmendment(act)));
-    const expected = await loadStanding();
+    loseDisk = deps.keep();
+    for (const act of acts.slice(0, count)) pdfs.push(await issue(await draftAmendment(act)));
+    expected = await loadStanding();
+  });
+
+  it.each(orders)("restore the dossier, the certificate and the register in the order %s", async (order) => {
     loseDisk();
     expect(await loadStanding()).not.toEqual(expected);
 
-    for (const index of order) await handBack(pdfs[index]!);
+    for (const index of order) await handBack(pdfs[Number(index)]!);
     expect(await loadStanding()).toEqual(expected);
     expect(checkAmendments({ decision: await deps.getDecision(original.id), others: [] }).differences).toEqual([]);
-  },
-);
-
-it.each(acts)("applies a lost act (%s) to a draft that regains its number", async (act) => {
-  const pdfs = [await issue(original.id), await issue(await draftAmendment(act))];
-  const expected = await loadStanding();
-  reset();
-  const listMails = watchMails();
-
-  for (const pdf of pdfs.toReversed()) await handBack(pdf);
-  await issue(original.id);
-
-  expect(await loadStanding()).toEqual(expected);
-  const congratulated = listMails().flatMap(({ result }) => result?.nominationIds ?? []);
-  expect(new Set(congratulated)).toEqual(new Set(act === "revoke" ? ids.slice(1) : ids));
+  });
 });
 
-it("notes a restored revocation on the awardee's next dossier", async () => {
-  await issue(original.id);
-  const next = await deps.nominate({ nominee: original.awardees[0]!.nominee });
-  const loseDisk = deps.keep();
-  const revocation = await issue(await draftAmendment("revoke"));
-  loseDisk();
+describe("restoring", () => {
+  beforeEach(() => {
+    reset();
+  });
 
-  await handBack(revocation);
-  expect((await deps.nominations.find(next.id))?.noted).toContainEqual(expect.objectContaining({ kind: "revocation" }));
-});
+  it.each(acts)("applies a lost act (%s) to a draft that regains its number", async (act) => {
+    const pdfs = [await issue(original.id), await issue(await draftAmendment(act))];
+    const expected = await loadStanding();
+    reset();
+    const listMails = watchMails();
 
-it("gives no new number to a draft of which only the revocation came back", async () => {
-  await issue(original.id);
-  const revocation = await issue(await draftAmendment("revoke"));
-  reset();
-  await handBack(revocation);
-  await expect(issue(original.id)).rejects.toThrow("repeats decision 2");
-});
+    for (const pdf of pdfs.toReversed()) await handBack(pdf);
+    await issue(original.id);
 
-it("applies an amendment whose draft is in the backup at once, and not twice when it is signed again", async () => {
-  await issue(original.id);
-  const correctionId = await draftAmendment("correct");
-  const restoreTables = deps.keepTables();
-  await issue(correctionId);
-  await issue(await draftAmendment("revoke"));
-  const expected = await loadStanding();
-  restoreTables();
-  const listMails = watchMails();
+    expect(await loadStanding()).toEqual(expected);
+    const congratulated = listMails().flatMap(({ result }) => result?.nominationIds ?? []);
+    expect(new Set(congratulated)).toEqual(new Set(act === "revoke" ? ids.slice(1) : ids));
+  });
 
-  await restoreLostAmendments(deps);
-  expect(await loadStanding()).toEqual(expected);
+  it("notes a restored revocation on the awardee's next dossier", async () => {
+    await issue(original.id);
+    const next = await deps.nominate({ nominee: original.awardees[0]!.nominee });
+    const loseDisk = deps.keep();
+    const revocation = await issue(await draftAmendment("revoke"));
+    loseDisk();
 
-  await issue(correctionId);
-  expect(await loadStanding()).toEqual(expected);
-  expect((await deps.getDecision(original.id)).pending).toBeUndefined();
-  expect(listMails().filter(({ kind }) => kind === "amended")).toEqual([]);
+    await handBack(revocation);
+    expect((await deps.nominations.find(next.id))?.noted).toContainEqual(
+      expect.objectContaining({ kind: "revocation" }),
+    );
+  });
+
+  it("gives no new number to a draft of which only the revocation came back", async () => {
+    await issue(original.id);
+    const revocation = await issue(await draftAmendment("revoke"));
+    reset();
+    await handBack(revocation);
+    await expect(issue(original.id)).rejects.toThrow("repeats decision 2");
+  });
+
+  it("applies an amendment whose draft is in the backup at once, and not twice when it is signed again", async () => {
+    await issue(original.id);
+    const correctionId = await draftAmendment("correct");
+    const restoreTables = deps.keepTables();
+    await issue(correctionId);
+    await issue(await draftAmendment("revoke"));
+    const expected = await loadStanding();
+    restoreTables();
+    const listMails = watchMails();
+
+    await restoreLostAmendments(deps);
+    expect(await loadStanding()).toEqual(expected);
+
+    await issue(correctionId);
+    expect(await loadStanding()).toEqual(expected);
+    expect((await deps.getDecision(original.id)).pending).toBeUndefined();
+    expect(listMails().filter(({ kind }) => kind === "amended")).toEqual([]);
+  });
 });

@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { dynamoAwardRegister } from "#functions/adapters/dynamodb/awards/dynamo-award-register.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
@@ -37,13 +37,19 @@ type Page = ReturnType<typeof parsePage>;
 const meter = inProcessReadMeter();
 let deps: SubmissionFixture;
 let unitName: string;
-beforeEach(async () => {
+let restore: () => void;
+beforeAll(async () => {
   const fixture = await submissionFixture(meter.through);
   deps = Object.assign(fixture, { awardRegister: dynamoAwardRegister(dynamoWorkTable(localConfig.tables.work)) });
   await deps.importRegistryFile(secondReviewerFile);
   unitName = (await deps.registry.findOrganisation(unitId))!.name;
+  restore = deps.keep();
 });
-afterEach(() => deps.close());
+beforeEach(() => {
+  vi.restoreAllMocks();
+  restore();
+});
+afterAll(() => deps.close());
 
 const [lan, mai, admin] = [signedInAs("lan"), secondReviewer, signedInAs("admin")];
 const unitId = "htx-po-ko";

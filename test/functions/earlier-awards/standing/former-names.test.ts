@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
 import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
@@ -21,13 +21,18 @@ const person = (name: string) => ({ kind: "individual", name, position: "Kế to
 let world: ProvinceWorld;
 let paperId: string;
 let dossierId: string;
-beforeEach(async () => {
+let restore: () => void;
+beforeAll(async () => {
   world = await createProvinceWorld();
   const filed = await world.filePaper("COMMENDATION", [typo], "615");
   [paperId, dossierId] = [filed.paperId, filed.ids[0]!];
   idOf(await world.answer("desk", await world.findEntryId(paperId, 0), "confirm"));
+  restore = world.deps.keep();
 });
-afterEach(() => world.deps.close());
+beforeEach(() => {
+  restore();
+});
+afterAll(() => world.deps.close());
 
 const answer = (who: string, entry: string, whose: string) =>
   enterAward(

@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { countVoidedLines } from "#functions/adapters/dynamodb/migrations/papers/count-voided-lines.ts";
 import { markBlankPapers } from "#functions/adapters/dynamodb/migrations/papers/mark-blank-papers.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
@@ -17,6 +17,7 @@ import { showRegister } from "#functions/tracking/award-register/show-register.h
 import { showDossier } from "#functions/tracking/show-dossier.handler.ts";
 import { loadTasks } from "#functions/work/records/load-tasks.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { exportStored } from "#test/functions/reports/export/export-stored.ts";
 import { aProvincialSeason } from "#test/support/a-provincial-season.ts";
@@ -34,12 +35,29 @@ let world: ProvinceWorld;
 let deps: ProvinceWorld["deps"];
 let paperId: string;
 let ids: string[];
+let reset: () => void;
 
-beforeEach(async () => {
+beforeAll(async () => {
   world = await createProvinceWorld();
   ({ deps } = world);
+  reset = deps.keep();
 });
-afterEach(() => deps.close());
+afterAll(() => deps.close());
+
+/** Files paper 614 once, and starts each test of the block from it. */
+function startFromPaper(award: AwardCode, names: readonly string[]) {
+  let filed: { paperId: string; ids: string[] };
+  let restore: () => void;
+  beforeAll(async () => {
+    reset();
+    filed = await world.filePaper(award, names, "614");
+    restore = deps.keep();
+  });
+  beforeEach(() => {
+    restore();
+    ({ paperId, ids } = filed);
+  });
+}
 
 const findPaper = async () => (await deps.submissions.find(paperId))!;
 const readTitle = async () => parsePage(await deps.request("lan", paperId)).headings[0];
@@ -59,9 +77,7 @@ async function markSignedDigitally() {
 }
 
 describe("a decision's number", () => {
-  beforeEach(async () => {
-    ({ paperId, ids } = await world.filePaper("COMMENDATION", ["Lê Ánh", "Lê Bảy", "Lê Chín"], "614"));
-  });
+  startFromPaper("COMMENDATION", ["Lê Ánh", "Lê Bảy", "Lê Chín"]);
 
   const listNumbers = () =>
     Promise.all(
@@ -191,6 +207,10 @@ describe("a decision's number", () => {
 });
 
 describe("the lines without an award", () => {
+  beforeEach(() => {
+    reset();
+  });
+
   const readRegister = async () => parsePage(await showRegister(deps, ask("lan", "year=2022"))).text;
   const readCited = async (line: number) => /Văn bản số (\d+)/u.exec(await readDossier(line))?.[1];
   const answerLine = async (line: number, action: string) =>
@@ -255,9 +275,7 @@ describe("the lines without an award", () => {
 });
 
 describe("a submission's number", () => {
-  beforeEach(async () => {
-    ({ paperId, ids } = await world.filePaper("MERIT_PROVINCE", ["Lê Ánh", "Lê Bảy"], "614"));
-  });
+  startFromPaper("MERIT_PROVINCE", ["Lê Ánh", "Lê Bảy"]);
 
   const key = "641-2022-10-09";
   const post = async (who: string | Viewer, fields: Record<string, string>) =>
@@ -364,7 +382,7 @@ describe("a submission's number", () => {
   it.each(["this release", "an earlier one"])(
     "changes on a digitally signed paper that %s drew blank",
     async (release) => {
-      const dossier = await deps.saveAtDispatch({ id: anId("n", 9), award: "MERIT_PROVINCE" });
+      const dossier = await deps.saveAtDispatch({ id: anId("n", 900), award: "MERIT_PROVINCE" });
       paperId = await deps.drawProposal("lan", dossier, { number: "", date: "", addressee: "Tỉnh" });
       ids = [dossier.id];
       idOf(await deps.request("lan", paperId, { fields: { how: "scan", number: "615", date: "10/10/2022" } }));

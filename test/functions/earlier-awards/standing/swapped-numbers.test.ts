@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { checkEarlierAwards } from "#functions/audit/checks/check-entries.rules.ts";
 import { loadNominationRecords } from "#functions/audit/verify/read-records.ts";
 import { verifyCorrections } from "#functions/audit/verify/verify-corrections.ts";
@@ -9,6 +9,7 @@ import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { showEntry } from "#functions/earlier-awards/show-entry.handler.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { submitSignedIn } from "#functions/submissions/submit-signed-in.handler.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { getStandingNumber } from "#schemas/submissions/province-submission.ts";
 import { mapAnsweredLines } from "#schemas/submissions/submission-answer.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
@@ -21,12 +22,29 @@ import { ask, createProvinceWorld, idOf, type ProvinceWorld } from "./province-w
 let world: ProvinceWorld;
 let deps: ProvinceWorld["deps"];
 let papers: { paperId: string; ids: string[] }[];
+let reset: () => void;
 
-beforeEach(async () => {
+beforeAll(async () => {
   world = await createProvinceWorld();
   ({ deps } = world);
+  reset = deps.keep();
 });
-afterEach(() => deps.close());
+afterAll(() => deps.close());
+
+/** Files papers 21 and 22 once, and starts each test of the block from them. */
+function startFromPapers(award: AwardCode, firstNames: readonly string[], secondNames: readonly string[]) {
+  let filed: typeof papers;
+  let restore: () => void;
+  beforeAll(async () => {
+    reset();
+    filed = [await world.filePaper(award, firstNames, "21"), await world.filePaper(award, secondNames, "22")];
+    restore = deps.keep();
+  });
+  beforeEach(() => {
+    restore();
+    papers = [...filed];
+  });
+}
 
 const findPaper = async (index: number) => (await deps.submissions.find(papers[index]!.paperId))!;
 
@@ -65,12 +83,7 @@ const readTicks = ({ body }: Reply): Record<string, string> =>
   );
 
 describe("two decisions that were filed under each other's numbers", () => {
-  beforeEach(async () => {
-    papers = [
-      await world.filePaper("COMMENDATION", ["Lê Bảy", "Lê Tám"], "21"),
-      await world.filePaper("COMMENDATION", ["Võ Chín", "Võ Dần"], "22"),
-    ];
-  });
+  startFromPapers("COMMENDATION", ["Lê Bảy", "Lê Tám"], ["Võ Chín", "Võ Dần"]);
 
   const send = (index: number, number: string, fields = {}) =>
     world.sendCorrection(papers[index]!.paperId, 0, { number, ...fields });
@@ -188,12 +201,7 @@ describe("two decisions that were filed under each other's numbers", () => {
 });
 
 describe("two submissions that were filed under each other's numbers", () => {
-  beforeEach(async () => {
-    papers = [
-      await world.filePaper("MERIT_PROVINCE", ["Lê Tám"], "21"),
-      await world.filePaper("MERIT_PROVINCE", ["Võ Chín"], "22"),
-    ];
-  });
+  startFromPapers("MERIT_PROVINCE", ["Lê Tám"], ["Võ Chín"]);
 
   const request = (who: string, index: number, fields?: Record<string, string>) =>
     deps.request(who, `${papers[index]!.paperId}?renumber`, fields && { fields });

@@ -3,6 +3,7 @@
 import { parse } from "node-html-parser";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -41,7 +42,8 @@ const addSeasons = (...seasons: Partial<Season>[]) =>
 it("reads no more with ten years stored than with two, and stays within the budget", async () => {
   const table = dynamoWorkTable(localConfig.tables.work);
   const measureWith = async (years: number) => {
-    for (const put of buildEarlierYears(2021, years)) await table.write([{ put }]);
+    const writes = buildEarlierYears(2021, years).map((put) => ({ put }));
+    for (const batch of splitIntoBatches(writes, 50)) await table.write(batch);
     const reads = [];
     for (const search of ["", "year=2021", "season=dot-0-nam-2021"])
       reads.push(await meter.measure(() => open(search)));
