@@ -217,9 +217,13 @@ async function signIn(baseUrl: string, email: string): Promise<SimulatedBrowser>
 
 export type Wait = { readonly intervalMs?: number; readonly timeoutMs?: number };
 
+/** The embedded host does most of its background work within this time. */
+const firstPauseMs = 100;
+
 /**
- * Polls `check` until it returns a value other than undefined. The limit applies to the pauses and to this process's
- * CPU time, not to the elapsed time, so that it does not run out while a busy machine serves other processes.
+ * Polls `check` until it returns a value other than undefined. The pauses double until they reach `intervalMs`. The
+ * limit applies to the pauses and to this process's CPU time, not to the elapsed time, so that it does not run out
+ * while a busy machine serves other processes.
  */
 export async function pollUntil<T>(
   description: string,
@@ -228,12 +232,16 @@ export async function pollUntil<T>(
   timeoutMs = 120_000,
 ): Promise<T> {
   const cpuAtStart = process.cpuUsage();
-  for (let pausedMs = 0; ; pausedMs += intervalMs) {
+  let pausedMs = 0;
+  for (;;) {
     const found = await check();
     if (found !== undefined) return found;
     const { user, system } = process.cpuUsage(cpuAtStart);
     if (Math.max(pausedMs, (user + system) / 1000) > timeoutMs) throw new Error(`Timed out waiting for ${description}`);
-    await new Promise((resolve) => setTimeout(resolve, intervalMs));
+
+    const pauseMs = Math.min(firstPauseMs + pausedMs, intervalMs);
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    pausedMs += pauseMs;
   }
 }
 
