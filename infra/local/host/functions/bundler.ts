@@ -65,10 +65,10 @@ export function prepareBundle(root: string, functions: Functions, inProcessDatab
  * string.
  */
 function escapeNonAscii(source: string): string {
-  const escaped = source.replace(/[^\p{ASCII}]/gu, (letter) =>
-    Array.from({ length: letter.length }, (_, index) => letter.charCodeAt(index))
-      .map((unit) => `\\u${unit.toString(16).padStart(4, "0")}`)
-      .join(""),
+  // Without the `u` flag, the search is faster and finds each half of a surrogate pair by itself.
+  const escaped = source.replace(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
   return Buffer.from(escaped, "latin1").toString("latin1");
 }
