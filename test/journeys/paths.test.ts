@@ -27,12 +27,12 @@ const answer = async (address: string, about: TestNomination, fields: Record<str
   await season.settled();
 };
 const eventKinds = async ({ id }: TestNomination) =>
-  (await season.items("work"))
-    .filter(({ PK, SK }) => PK === `NOMINATION#${id}` && SK.startsWith("EVENT#"))
+  (await season.partition(`NOMINATION#${id}`))
+    .filter(({ SK }) => SK.startsWith("EVENT#"))
     .map(({ kind }) => kind)
     .filter((kind) => kind !== "file-accepted" && kind !== "described");
 const recordOf = async ({ id }: TestNomination) =>
-  (await season.items("work")).find(({ PK, SK }) => PK === `NOMINATION#${id}` && SK === "NOMINATION");
+  (await season.partition(`NOMINATION#${id}`)).find(({ SK }) => SK === "NOMINATION");
 const officerPageText = async ({ id, officer }: TestNomination) =>
   (await (await signedInBrowser(season.url, officer)).open(`/nominations/${id}`)).text;
 const postsTo = (path: string) => (form: Form) => new URL(form.action).pathname === path;

@@ -196,7 +196,7 @@ const council: Omit<SessionPlan, "candidates"> = {
   opener: demoUsers.desk,
   note: "",
   title: "Hội đồng xét Bằng khen",
-  date: "2022-11-25",
+  date: "2022-10-21",
   time: "17:00",
 };
 
@@ -250,7 +250,7 @@ it("lists bounced emails and the quorum they put at risk, until the recipients a
 
   // No member votes. The session is extended twice for those who were not reached.
   await loadPeople("", four.slice(1));
-  const afterLastExtensionMs = Date.parse("2022-12-08T13:30:00+07:00");
+  const afterLastExtensionMs = Date.parse("2022-11-03T13:30:00+07:00");
   await season.advanceTime(afterLastExtensionMs - season.clock.now());
   expect(await stalledRow(one)).toContain("Còn thiếu phiếu của thành viên, nên phiên chưa quyết định gì về hồ sơ này");
   const desk = await signedInBrowser(season.url, demoUsers.desk);

@@ -1,6 +1,6 @@
 import { cpSync } from "node:fs";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { DynamoDBDocumentClient, paginateScan } from "@aws-sdk/lib-dynamodb";
+import { DynamoDBDocumentClient, paginateQuery, paginateScan } from "@aws-sdk/lib-dynamodb";
 import { operator } from "#infra/local/access.ts";
 import { writeSendingState } from "#infra/local/host/backup/sending-state.ts";
 import { startHost, type Host, type HostOptions } from "#infra/local/host/host.ts";
@@ -20,11 +20,13 @@ export type SeasonHost = Host &
   AsyncDisposable & {
     /** Returns all items of a table in key order. */
     readonly items: (table: keyof typeof localConfig.tables) => Promise<TableItem[]>;
+    /** Returns the items of one partition of the work table, in key order. */
+    readonly partition: (key: string) => Promise<TableItem[]>;
     /**
      * Advances the clock and waits for everything that falls due. Signed-in test clients are
      * discarded.
      */
-    readonly advanceTime: (milliseconds: number) => Promise<void>;
+    readonly advanceTime: Host["clock"]["advance"];
   };
 
 /** The only variable that a journey's host takes from the test run. */
@@ -55,11 +57,12 @@ export const startSeasonHost = async (options: Partial<HostOptions> = {}, templa
   return {
     ...host,
     items: (table) => scanTable(host, localConfig.tables[table]),
-    advanceTime: async (milliseconds) => {
+    partition: (key) => queryPartition(host, key),
+    advanceTime: async (milliseconds, advanceOptions) => {
       const target = host.clock.now() + milliseconds;
       // A step in progress would seem to take the skipped time.
       await host.settled();
-      await host.clock.advance(Math.max(target - host.clock.now(), 0));
+      await host.clock.advance(Math.max(target - host.clock.now(), 0), advanceOptions);
       await host.settled();
       closeBrowsers();
     },
@@ -92,3 +95,16 @@ export const scanTable = async (host: Host, TableName: string): Promise<TableIte
   const key = ({ PK, SK }: TableItem) => `${PK} ${SK}`;
   return items.sort((one, two) => (key(one) < key(two) ? -1 : 1));
 };
+
+async function queryPartition(host: Host, key: string): Promise<TableItem[]> {
+  const client = connectToTables(host);
+  const query = {
+    TableName: localConfig.tables.work,
+    KeyConditionExpression: "PK = :key",
+    ExpressionAttributeValues: { ":key": key },
+    ConsistentRead: true,
+  };
+  const pages = await Array.fromAsync(paginateQuery({ client }, query));
+  client.destroy();
+  return pages.flatMap(({ Items = [] }) => Items as TableItem[]);
+}

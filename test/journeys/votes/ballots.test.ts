@@ -69,7 +69,7 @@ const noteReceipt = async (voter: string, { headers }: { readonly headers: Heade
   receipts.set(voter, findReceipt({ html: text }) ?? "");
 };
 const boxItems = () => season.items("ballots");
-const sessionItems = async () => (await season.items("work")).filter(({ PK }) => PK === `SESSION#${session}`);
+const sessionItems = () => season.partition(`SESSION#${session}`);
 const ballots = async () => (await boxItems()).filter((item) => "envelope" in item);
 const markers = async () => (await boxItems()).filter((item) => "personId" in item);
 
@@ -240,7 +240,7 @@ describe("a vote of thirty, in order", { shuffle: false }, () => {
     const [voter = ""] = voters;
     const response = await rawRequest(links.get(voter) ?? "");
     expect([response.status, response.text.includes("choice-")]).toEqual([200, false]);
-    await season.advanceTime(31 * 86_400_000);
+    await season.advanceTime(31 * 86_400_000, { isIdle: true });
     const gone = await rawRequest(links.get(voter) ?? "");
     expect([gone.status, gone.text.includes("Đường dẫn này đã hết hạn")]).toEqual([410, true]);
     expect((await castAs(voter)).status).toBe(410);
