@@ -6,6 +6,7 @@ import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type FunctionSpec, manifest } from "#functions/manifest.ts";
 import { RoleName } from "#schemas/registry/registry.ts";
+import { rawRequest } from "../support/http-helpers.ts";
 import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 
 /** Each of these people of the demonstration holds only that role. */
@@ -53,13 +54,11 @@ const signIn = async (email: string): Promise<string> => {
 
 const send = async ({ method, pattern }: (typeof calls)[number], cookie: string) => {
   const path = pattern.replace("{link}", "A".repeat(43)).replaceAll(/\{[^}]+\}/gu, "1");
-  const response = await fetch(host.url + path, {
+  const response = await rawRequest(host.url + path, {
     method,
-    redirect: "manual",
     headers: { cookie },
     ...(method === "POST" && { body: new URLSearchParams() }),
   });
-  await response.arrayBuffer();
   expect(response.status, `${method} ${pattern}`).toBeLessThan(500);
   return { status: response.status, location: response.headers.get("location") ?? "" };
 };
