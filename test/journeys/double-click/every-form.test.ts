@@ -73,6 +73,8 @@ it("acts once on ties, deputies, written opinions and paperwork", async () => {
     for (const [name, play] of Object.entries(paperworkCases)) await attempt(name, () => play(host));
     const registry = join(import.meta.dirname, "../votes/council-of-fifteen.json");
     await host.invoke("LoadRegistry", JSON.parse(readFileSync(registry, "utf8")));
+    // The votes have fixed dates, and no form is sent in the days before them.
+    await host.advanceTime(Date.parse("2022-10-14T09:00+07:00") - host.clock.now(), { isIdle: true });
     const tie = await playTie(host);
     await playCouncil(host);
     const link = await waitForEmailedLink(host.url, demoUsers.council[0]!, "chair", tie.title);
