@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { StoredSession } from "#functions/adapters/dynamodb/session-items.ts";
 import { readSendingState, writeSendingState } from "#infra/local/host/backup/sending-state.ts";
 import { type Host, startHost } from "#infra/local/host/host.ts";
 import { closeBrowsers, signedInBrowser, createBrowser, postsTo } from "#infra/scenarios/demo/browser.ts";
@@ -17,6 +18,7 @@ import { objectionDeadline } from "#schemas/rules/deadline.rules.ts";
 import { currentDataFormat, formatMarkerKey } from "#schemas/runtime/data-format.ts";
 import { isErasedAddress } from "#schemas/values/erased.ts";
 import { sum } from "#schemas/values/sum.ts";
+import type { Candidate } from "#schemas/votes/session.ts";
 import { officeFor } from "#test/journeys/decisions/office.ts";
 import { accepted } from "#test/rehearsal/cases.ts";
 import { type FixtureName, readFormatMarker, unpackOldFolder, type Row, readRows } from "./old-folder.ts";
@@ -56,11 +58,24 @@ const createApiClient = async ({ url }: Host, email: string) => {
   };
 };
 
-/** Verifies every record and returns the differences found. */
-const verifyAll = async (host: Host) => {
-  const records = readRows(host.folder).filter(
+const listRecords = (host: Host) =>
+  readRows(host.folder).filter(
     ({ PK, SK }) => ["NOMINATION", "SESSION", "DECISION"].includes(SK) && PK.startsWith(`${SK}#`),
   );
+
+/** The verification of a session includes that of each candidate, whose own would recount the same ballots. */
+function listRecordsExceptCandidates(host: Host): Row[] {
+  const records = listRecords(host);
+  const partitions = new Set(records.map(({ PK }) => PK));
+  const candidateIds = readRows(host.folder)
+    .filter(({ PK, of }) => of === "candidates" && partitions.has(PK))
+    .flatMap((row) => (StoredSession.parse(row) as { things: Candidate[] }).things)
+    .map(({ nominationId }) => nominationId);
+  return records.filter(({ id }) => !candidateIds.includes(String(id)));
+}
+
+/** Verifies the records, by default each by its own id, and returns the differences found. */
+const verifyAll = async (host: Host, records = listRecords(host)) => {
   const differences: string[] = [];
   for (const asked of ["seats", "decisions", ...records.map(({ id }) => String(id))]) {
     const output = VerifyRecordOutput.parse(await host.invoke("VerifyRecord", { asked }));
@@ -204,7 +219,11 @@ async function expectLinksToOutlastSweep({ host, folder }: Upgraded, before: Rec
   const invitedBefore = invitations();
   await host.invoke("SweepDeadlines", {});
   await host.settled();
+
+  const countMails = () => readRows(folder.data).filter(({ SK }) => SK === "MAIL").length;
+  const mailsBefore = countMails();
   expect(await openEmailedLinks(host)).toMatchObject(before);
+  expect(countMails(), "opening a link sends no email").toBe(mailsBefore);
   expect(invitations()).toEqual(invitedBefore);
 }
 
@@ -428,13 +447,6 @@ describe.each(samples)(
       );
     });
 
-    it("sends no email when a link is opened", async () => {
-      const mails = () => readRows(upgraded.folder.data).filter(({ SK }) => SK === "MAIL").length;
-      const mailsBefore = mails();
-      await openEmailedLinks(upgraded.host);
-      expect(mails()).toBe(mailsBefore);
-    });
-
     it.each(checks.map((check) => ({ check, title: check.name })))("$title", ({ check }) => check(upgraded));
 
     it("finishes the open vote and signs the waiting decision through the old links", async () => {
@@ -449,6 +461,7 @@ describe.each(samples)(
       for (const link of unused) expect(await castByLink(host.url, link, () => "agree")).toBeUndefined();
       const liveSigningLinks = linksOf(upgraded, "sign").filter((path) => links[path]?.status === 200);
       for (const link of liveSigningLinks) await signByLink(host.url, link);
+      await host.settled();
 
       const get = await createApiClient(host, demoUsers.desk);
       for (const [id, { state, turnout }] of Object.entries(folder.facts().sessions)) {
@@ -469,7 +482,7 @@ describe.each(samples)(
       // Checkpoints cover the old records once those change.
       await host.clock.advance(2 * 3_600_000);
       await host.invoke("SealRecords", {});
-      expect(await verifyAll(host)).toEqual([]);
+      expect(await verifyAll(host, listRecordsExceptCandidates(host))).toEqual([]);
     });
 
     it.runIf(name === "format-19-open-vote")("shows no choice to the reader of an emailed receipt", async () => {
