@@ -11,6 +11,7 @@ import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Id, Slug } from "#schemas/primitives.ts";
 import type { Organisation, PastAward, PersonRole } from "#schemas/registry/registry.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
+import { createPersonFilter } from "#schemas/rules/former-names.rules.ts";
 import { findSameAward, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
 import { findEntrySeat } from "./earlier-award.rules.ts";
 
@@ -97,6 +98,23 @@ export const findRecordedDuplicate = async (
   others: readonly EarlierAward[] = [],
 ): Promise<PastAward | undefined> => (await compareWithHistory(deps, entry, others)).duplicate;
 
+/**
+ * Creates `findRecordedDuplicate` for a list's rows in one unit, which come from no recorded paper and correct none. It
+ * prepares the unit's history once for all of them.
+ */
+export async function createRowDuplicateFinder(deps: EntryDeps, organisationId: string) {
+  const { awards, names } = await loadUnitAwards(deps, { organisationId });
+  const replaced = await loadReplacedWordings(deps, awards);
+  const selectForPerson = createPersonFilter();
+
+  return (row: EarlierAward, others: readonly EarlierAward[]): PastAward | undefined => {
+    const entered = others.filter(isOpenEntry).map(toPastAward);
+    const records = [...[...awards, ...entered].filter((past) => !isVersionOf(row, past)), ...replaced];
+    const candidates = row.nomineeKind === "individual" ? selectForPerson(row.nominee, records) : records;
+    return findMatch(row, names, toPastAward(row), candidates);
+  };
+}
+
 /** The mark for an entry that is being confirmed, if a registry file has already listed its award. */
 export const markIfInRegistryFile = async (
   deps: EntryDeps,
@@ -177,12 +195,16 @@ async function findDuplicate(
   // Former names do not count for a recorded paper: it may rightly list a name that was corrected on another line.
   if (entry.source) return findMatch(entry, names, own, records);
 
+  return findMatch(entry, names, own, [...records, ...(await loadReplacedWordings(deps, awards))]);
+}
+
+/** Loads the wordings that amendments and corrections of these awards have replaced. */
+async function loadReplacedWordings(deps: EntryDeps, awards: readonly PastAward[]): Promise<PastAward[]> {
   // As in `listFormerWordings`, the mark of a revocation makes the old name match only its own paper.
   const renamed = awards.flatMap(({ correctedTo, formerNames: _formerNames, ...past }) =>
     correctedTo === undefined ? [] : { ...past, revokedBy: correctedTo },
   );
-  const formerWordings = await loadFormerWordings(deps, awards);
-  return findMatch(entry, names, own, [...records, ...renamed, ...formerWordings]);
+  return [...renamed, ...(await loadFormerWordings(deps, awards))];
 }
 
 /** Finds the candidate that records the same award as one wording of an entry, for the same nominee. */

@@ -58,6 +58,23 @@ function listAnsweredPairs(
   return { own: listPairs("own"), another: listPairs("another") };
 }
 
+/**
+ * Creates a filter that drops the awards which cannot decide what is a person's own. It keeps those under her name, and
+ * under any name of a renamed award. Each name is normalised once, however many people are looked up.
+ */
+export function createPersonFilter(): (name: string, awards: readonly PastAward[]) => PastAward[] {
+  const keys = new Map<string, string>();
+  const toKey = (name: string) => keys.getOrInsertComputed(name, normalisePersonName);
+
+  return (name, awards) => {
+    const linkedNames = awards.flatMap(({ nominee, correctedTo = nominee, formerNames }) =>
+      formerNames ? [correctedTo, ...formerNames.map((former) => former.name)] : [],
+    );
+    const wanted = new Set([name, ...linkedNames].map(toKey));
+    return awards.filter(({ nominee, correctedTo = nominee }) => wanted.has(toKey(correctedTo)));
+  };
+}
+
 /** Whether an award is that of the person with this namesake mark, or without one. `awards` are its unit's. */
 export function bearsMark(past: PastAward, namesake: string | undefined, awards: readonly PastAward[]): boolean {
   return isSamePosition(past.namesake, namesake) || (namesake === undefined && isMarkedByTypo(past, awards));

@@ -8,7 +8,7 @@ import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isSameName } from "#schemas/values/normalise-text.ts";
 import { hasSameFacts } from "../earlier-award.rules.ts";
-import { findRecordedDuplicate, listUnitEntries } from "../load-entries.ts";
+import { createRowDuplicateFinder, listUnitEntries } from "../load-entries.ts";
 import type { LeftOutRow } from "./check-rows.rules.ts";
 import { createMendedRowFinder, describeRow, isUnchanged } from "./mended-rows.rules.ts";
 import { oldRegisterMessages } from "./old-register.messages.ts";
@@ -84,12 +84,13 @@ async function findKnownRows(
     (entry) => isVoided(entry) && entry.listed && standingIds.includes(entry.listed.listId),
   );
 
+  const findDuplicate = await createRowDuplicateFinder(deps, unitId);
   const accepted: Candidate[] = [];
-  const findCause = async ({ entry }: Candidate): Promise<Known | undefined> => {
+  const findCause = ({ entry }: Candidate): Known | undefined => {
     if (entry.nomineeKind === "individual" && sharedNames.some((name) => isSameName(name, entry.nominee)))
       return { cause: messages.causes.namesakes, href: routes.unitEarlierAwards(unitId) };
 
-    const duplicate = await findRecordedDuplicate(deps, entry, [...stored, ...accepted.map((one) => one.entry)]);
+    const duplicate = findDuplicate(entry, [...stored, ...accepted.map((one) => one.entry)]);
     const duplicateId = duplicate?.entry?.id;
     const repeated = accepted.find((one) => one.entry.id === duplicateId);
     if (repeated) return { cause: messages.repeats(repeated.row) };
@@ -113,7 +114,7 @@ async function findKnownRows(
   const countDoubts = ({ row }: Candidate) => selectDoubts(row.remarks).length;
   const known: [Candidate, Known][] = [];
   for (const candidate of candidates.toSorted((one, other) => countDoubts(one) - countDoubts(other))) {
-    const cause = await findCause(candidate);
+    const cause = findCause(candidate);
     if (cause) known.push([candidate, cause]);
     else accepted.push(candidate);
   }
