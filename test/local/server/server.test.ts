@@ -30,9 +30,9 @@ const reviewer = demoUsers.reviewerIn["Gia Lai"];
 
 /** Emails about waiting work leave in office hours only, so the process gets another system time. */
 function startAt(time: number, env: Record<string, string>) {
-  const preload = `const { now } = Date; Date.now = () => now() + ${time - Date.now()};`;
-  const command = hostCommands.main.toSpliced(1, 0, `--import=data:text/javascript,${preload}`);
-  return spawnHostProcess(command, env);
+  const preload = new URL(`set-system-time.ts?offsetMs=${time - Date.now()}`, import.meta.url);
+  const host = spawnHostProcess(hostCommands.main.toSpliced(1, 0, `--import=${preload.href}`), env);
+  return { ...host, skipMinute: () => void host.kill("SIGUSR2") };
 }
 
 /** The settings that setup saves if the operator answers each optional question with Enter. */
@@ -44,7 +44,7 @@ async function acceptSuggestedAnswers() {
   return collectSettings(machine, readSettingsFile(machine), { terminal, isNew: true });
 }
 
-const patience = { timeout: 60_000, interval: 500 };
+const patience = { timeout: 60_000, interval: 100 };
 
 it("goes from the suggested answers to a decision without the sample seal, with delivered emails only", async () => {
   await using inbox = await startSmtpInbox();
@@ -128,6 +128,7 @@ it("goes from the suggested answers to a decision without the sample seal, with 
   await draftDecision(site, demoUsers.desk, season, "MERIT_CHAIR");
   await vi.waitUntil(() => host.stderr().includes("432 4.3.2"), patience);
   inbox.refusals.clear();
+  host.skipMinute();
   const server = { url: site, clock: { now: () => demoStartMs + 3_600_000 }, settled: () => Promise.resolve() };
   const office = officeFor(server, await approve(server, demoUsers.chairman, demoUsers.desk));
   const entry = { number: "1", date: todayOn(server) };
