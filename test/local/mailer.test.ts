@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { dynamoOperation } from "#functions/adapters/dynamodb/dynamo-operation.ts";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoLinks, storeLink } from "#functions/adapters/dynamodb/messaging/dynamo-links.ts";
@@ -107,6 +107,23 @@ const duringOutage = async (work: () => Promise<void>) => {
   await work();
   process.env["AWS_ENDPOINT_URL_SESV2"] = url;
 };
+
+/** How long the sender waits for SES's answer in each attempt. */
+const requestTimeoutMs = 4_000;
+
+/** Runs `work` while that wait ends early. Fake timers would also stop those of the embedded services. */
+const withShortRequestTimeout = async (work: () => Promise<void>) => {
+  const realSetTimeout = setTimeout;
+  const timers = vi
+    .spyOn(globalThis, "setTimeout")
+    .mockImplementation((run, delayMs, ...args: unknown[]) =>
+      realSetTimeout(run, delayMs === requestTimeoutMs ? 100 : delayMs, ...args),
+    );
+  await work().finally(() => {
+    timers.mockRestore();
+  });
+};
+
 const sendDuringOutageAt = (now: string, ...unsent: Mail[]) => duringOutage(() => mailerAt(() => now).send(...unsent));
 const sendDuringOutage = (...unsent: Mail[]) => sendDuringOutageAt("2022-10-10T01:00:00.000Z", ...unsent);
 
@@ -395,7 +412,7 @@ describe("one mailbox, in order", { shuffle: false }, () => {
       await once(silent, "listening");
       const { port } = silent.address() as AddressInfo;
       process.env["AWS_ENDPOINT_URL_SESV2"] = `http://127.0.0.1:${port}`;
-      await mailerAt(() => "2022-10-10T01:00:00.000Z").send(aMail("unanswered-mail"));
+      await withShortRequestTimeout(() => mailerAt(() => "2022-10-10T01:00:00.000Z").send(aMail("unanswered-mail")));
       process.env["AWS_ENDPOINT_URL_SESV2"] = url;
       silent.closeAllConnections();
       silent.close();
