@@ -78,7 +78,6 @@ describe("an invocation ends", () => {
   it.each([
     ["throws", "throw", "Unavailable", /the register is closed/],
     ["throws a non-Error value", "throw text", "string", /only text/],
-    ["takes longer than its timeout", "hang", "Sandbox.Timedout", /timed out after 3\.00 seconds/],
     ["tries to end the host", "exit", "Error", /process\.exit/],
     ["tries to start a process", "spawn", "Error", /may not start a process/],
     ["requires a file of the host", "require", "Error", /Cannot find module/],
@@ -101,10 +100,15 @@ describe("an invocation ends", () => {
     await expect(host.invoke("NeverHeardOf", {})).rejects.toThrow(/unknown/);
   });
 
-  it("with a fresh instance after a timeout", async () => {
+  it("with an error and a fresh instance when the function takes longer than its timeout", async () => {
     expect(await misbehave("count")).toBe(1);
     expect(await misbehave("count")).toBe(2);
-    await expect(misbehave("hang")).rejects.toThrow(/timed out/);
+    await expect(misbehave("hang")).rejects.toThrow(
+      expect.objectContaining({
+        name: "Sandbox.Timedout",
+        message: expect.stringMatching(/timed out after 3\.00 seconds/) as string,
+      }),
+    );
     expect(await misbehave("count")).toBe(1);
   });
 });
