@@ -5,7 +5,7 @@ import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
 import { lineageNames, organisationLineage, selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { currentAwardeeLines } from "#schemas/rules/decisions/awardee-lines.rules.ts";
 import { listFormerNames } from "#schemas/rules/decisions/issued-award.rules.ts";
-import { isMarkedByTypo, mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
+import { createPersonFilter, isMarkedByTypo, mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
 import { isTitleOfOneYear } from "./prize-deductions.rules.ts";
 
 /** The titles of a decision's year in its awardees' units, with those units and their predecessors. */
@@ -72,13 +72,17 @@ export function selectRenamedAwards(awards: readonly PastAward[], titles: readon
 export function mapTitleHistories(decision: Decision, { rows, units }: YearTitles): ReadonlyMap<Id, PastAward[]> {
   const rowsByUnit = Map.groupBy(rows, ({ organisationId }) => organisationId);
   const rowsByDossier = new Map(rows.map((row) => [row.dossier?.id, row]));
+  const selectForPerson = createPersonFilter();
   return new Map(
     decision.awardees.map(({ nominationId, nominee }) => {
       const lineage = organisationLineage(nominee.organisationId, units);
       const awards = lineage.flatMap(({ id }) => rowsByUnit.get(id) ?? []);
       const row = rowsByDossier.get(nominationId);
       const identities = row ? listIdentities(nominee, row, awards) : [nominee];
-      const titles = identities.flatMap((one) => selectNomineeHistory(one, awards, lineageNames(lineage)));
+      const titles = identities.flatMap((one) => {
+        const candidates = one.kind === "individual" ? selectForPerson(one.name, awards) : awards;
+        return selectNomineeHistory(one, candidates, lineageNames(lineage));
+      });
       return [nominationId, [...new Set(titles)]];
     }),
   );
