@@ -1,6 +1,6 @@
 import { request as ask, type IncomingMessage } from "node:http";
 import { buffer } from "node:stream/consumers";
-import { setTimeout as pause } from "node:timers/promises";
+import { setImmediate, setTimeout as pause } from "node:timers/promises";
 import type { SendDynamodbRequest } from "#infra/local/emulators/dynamodb/authorizer.ts";
 import { startLoopbackServer } from "#infra/local/emulators/emulator.ts";
 import type { DatabaseInterceptor } from "./embedded-stores.ts";
@@ -12,19 +12,27 @@ export type ReadMetrics = {
   readonly kilobytes: number;
 };
 
+/** How long concurrent requests may take to arrive over HTTP. */
 const responseDelayMs = 25;
+/** In process, a request waits only for the table's reader and writer, which each yield once to form a batch. */
+const responseDelayTurns = 10;
 
-/** Concurrent requests are answered together, so that machine load cannot change how reads are batched. */
-const createGate = <Answer>() => {
+/**
+ * Concurrent requests are answered together, so that machine load cannot change how reads are batched.
+ * `awaitConcurrent` resolves once they have all arrived.
+ */
+const createGate = <Answer>(awaitConcurrent: (earlierBatch: Promise<unknown>) => Promise<void>) => {
   let batch: ReturnType<typeof startBatch> | undefined;
+  let latestBatch: Promise<unknown> = Promise.resolve();
   const startBatch = () => {
     const queued: (() => Promise<Answer>)[] = [];
-    const answered = pause(responseDelayMs).then(async () => {
+    const answered = awaitConcurrent(latestBatch).then(async () => {
       batch = undefined;
       const answers = queued.map((send) => send());
       await Promise.allSettled(answers);
       return answers;
     });
+    latestBatch = answered;
     return { queued, answered };
   };
   return async (send: () => Promise<Answer>): Promise<Answer> => {
@@ -54,7 +62,7 @@ const createRecorder = () => {
  */
 export const startReadMeter = async (database: string) => {
   const { found, measure } = createRecorder();
-  const sendTogether = createGate<{ upstream: IncomingMessage; answer: Buffer }>();
+  const sendTogether = createGate<{ upstream: IncomingMessage; answer: Buffer }>(() => pause(responseDelayMs));
   const proxy = await startLoopbackServer(async (request, response) => {
     const requestBody = await buffer(request);
     const { method, url, headers } = request;
@@ -77,7 +85,10 @@ export const startReadMeter = async (database: string) => {
 /** Measures the reads of stores that call the embedded database in process. */
 export const inProcessReadMeter = () => {
   const { found, measure } = createRecorder();
-  const sendTogether = createGate<Awaited<ReturnType<SendDynamodbRequest>>>();
+  const sendTogether = createGate<Awaited<ReturnType<SendDynamodbRequest>>>(async (earlierBatch) => {
+    await earlierBatch;
+    for (let turn = 0; turn < responseDelayTurns; turn += 1) await setImmediate();
+  });
   const through: DatabaseInterceptor = (database) => async (operation, input) => {
     const requests = found();
     if (!requests) return database(operation, input);
