@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { keys } from "#functions/adapters/dynamodb/keys.ts";
 import { dynamoDataFormat } from "#functions/adapters/dynamodb/migrations/dynamo-data-format.ts";
 import { tableScanner } from "#functions/adapters/dynamodb/migrations/scan-table.ts";
@@ -16,23 +16,27 @@ import { anId } from "#test/support/a-session.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
-import { homeFixture } from "./home-fixture.ts";
+import { homeFixture, storeRange } from "./home-fixture.ts";
 
 const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof homeFixture>>;
+let restore: () => void;
 
 const listedCount = 110;
 const later = "2022-10-28T16:59:59.999Z";
 
 /** One unsigned decision lists more dossiers than the desk's queue holds. */
-beforeEach(async () => {
+beforeAll(async () => {
   deps = await homeFixture(meter.through);
-  for (let number = 1; number <= listedCount; number += 1)
-    await deps.waitAt(number, "decision", { decisionId: anId("d", 1) });
+  await storeRange(1, listedCount, (number) => deps.waitAt(number, "decision", { decisionId: anId("d", 1) }));
   await deps.awaitSignature(1, "HTX Đã Trình", listedCount);
   deps.setNow("2022-10-10T02:00:00.000Z");
+  restore = deps.keep();
 });
-afterEach(() => deps.close());
+beforeEach(() => {
+  restore();
+});
+afterAll(() => deps.close());
 
 const arriveLater = (number: number, overrides = {}) => deps.waitAt(number, "decision", { due: later, ...overrides });
 
@@ -76,7 +80,7 @@ it.each(["2022-10-08T02:00:00.000Z", "2022-10-09T18:00:00.000Z", "2022-10-10T02:
 );
 
 it("keeps the desk's home page within its budget", async () => {
-  for (let number = 200; number < 310; number += 1) await arriveLater(number);
+  await storeRange(200, 309, (number) => arriveLater(number));
   const request = aPageRequest({ path: "/" }, signedInAs("desk"));
   const reads = await meter.measure(() => withRequestCache(() => showHome(deps, request)));
   for (const figure of ["requests", "items", "kilobytes"] as const)
@@ -96,7 +100,7 @@ it("finds a sixth dossier behind five on hold", async () => {
 });
 
 it("finds a sixth dossier for the council behind five on hold, in a season that the queue does not reach", async () => {
-  for (let number = 201; number <= 262; number += 1) await deps.waitAt(number, "council-vote");
+  await storeRange(201, 262, (number) => deps.waitAt(number, "council-vote"));
   const inOtherSeason = { seasonId: "dot-xuat", due: later };
   for (let number = 301; number <= 305; number += 1)
     await deps.waitAt(number, "council-vote", { ...inOtherSeason, objected: deps.clock.now() });
@@ -115,7 +119,7 @@ it("states the earliest deadline of the hidden dossiers, also by email", async (
 });
 
 it("shows the hidden work that is due first on the home page, and all of it by email", async () => {
-  for (let number = 201; number <= 261; number += 1) await deps.waitAt(number, "council-vote");
+  await storeRange(201, 261, (number) => deps.waitAt(number, "council-vote"));
   for (const number of [301, 302]) {
     const id = `dot-${number}`;
     await deps.importRegistryFile(RegistryFile.parse({ seasons: [{ ...sampleRegistry.seasons[0], id, name: id }] }));

@@ -1,7 +1,7 @@
 // @module-tag premerge
 
 import { gzipSync } from "node:zlib";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { showHome } from "#functions/home/show-home.handler.ts";
 import { showPendingReviews } from "#functions/home/show-waiting.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
@@ -15,13 +15,14 @@ import { cloneRecords } from "#test/support/many-records.ts";
 import { pageReadBudget } from "#test/support/read-budget.ts";
 import { inProcessReadMeter } from "#test/support/read-meter.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
-import { homeFixture } from "./home-fixture.ts";
+import { homeFixture, storeRange } from "./home-fixture.ts";
 
 const meter = inProcessReadMeter();
 let deps: Awaited<ReturnType<typeof homeFixture>>;
+let restore: () => void;
 
 /** Gives every role work of each kind that costs it a request. */
-beforeEach(async () => {
+beforeAll(async () => {
   deps = await homeFixture(meter.through);
   await deps.nominate(1, "kon-tum");
   await deps.startVote(1, "cluster");
@@ -52,8 +53,12 @@ beforeEach(async () => {
     name: "Kế",
     email: "ke@vca.example",
   });
+  restore = deps.keep();
 });
-afterEach(() => deps.close());
+beforeEach(() => {
+  restore();
+});
+afterAll(() => deps.close());
 
 const people = ["hoa", "lan", "an-lam-dong", "an-gia-lai", "council-1", "desk", "chu-tich", "admin"];
 
@@ -119,8 +124,9 @@ it("the desk's home page and queue stay within the budget when long queues hide 
 
 it("the desk's queue stays within the budget when its email names a dossier beyond the list", async () => {
   const unlisted = await deps.waitAt(30, "appraisal", { due: "2022-10-25T16:59:59.999Z" });
-  for (let number = 31; number <= 150; number += 1)
-    await deps.waitAt(number, "appraisal", { due: `2022-10-${number % 2 === 0 ? 20 : 28}T16:59:59.999Z` });
+  await storeRange(31, 150, (number) =>
+    deps.waitAt(number, "appraisal", { due: `2022-10-${number % 2 === 0 ? 20 : 28}T16:59:59.999Z` }),
+  );
   await sendDailyDigestNow(deps, signedInAs("desk").person, "again");
   const request = aReviewRequest(deps.mailedTokens("review", "desk").at(-1)!);
   const open = async (dossier: string) => {

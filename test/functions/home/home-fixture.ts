@@ -1,5 +1,7 @@
 import { startDecision } from "#functions/decisions/draft/start-decision.ts";
 import { showHome } from "#functions/home/show-home.handler.ts";
+import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { Amendment } from "#schemas/decision.ts";
@@ -21,6 +23,12 @@ const holders: Partial<Record<StageName, Seat>> = {
   "cluster-vote": { role: "cluster-voter", organisationId: "lm-lam-dong" },
   decision: { role: "chairman", organisationId: nationalAllianceId },
 };
+
+/** Calls `store` for the numbers from `first` to `last`. As one request, they share their transactions. */
+export async function storeRange(first: number, last: number, store: (number: number) => Promise<unknown>) {
+  const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  await withRequestCache(() => mapInBatches(numbers, store));
+}
 
 /** Adds helpers that store waiting work and open a person's home page. */
 export const homeFixture = async (through?: DatabaseInterceptor) => {

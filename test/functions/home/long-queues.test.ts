@@ -17,7 +17,7 @@ import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
 import { renderPage } from "#test/support/render-component.tsx";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";
-import { homeFixture } from "./home-fixture.ts";
+import { homeFixture, storeRange } from "./home-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof homeFixture>>;
 beforeEach(async () => {
@@ -26,7 +26,7 @@ beforeEach(async () => {
 afterEach(() => deps.close());
 
 const storeMany = async (...[count, ...rest]: Parameters<typeof deps.waitAt>) => {
-  for (let number = 1; number <= count; number += 1) await deps.waitAt(number, ...rest);
+  await storeRange(1, count, (number) => deps.waitAt(number, ...rest));
 };
 const readBoard = async (query = "") =>
   parsePage(await showDesk(deps, aSignedInRequest(signedInAs("admin"), { query: new URLSearchParams(query) }))).text;
