@@ -23,6 +23,7 @@ import { isOnList } from "#functions/nominations/stages/waiting.rules.ts";
 import type { WaitSubject } from "#functions/nominations/turn/turn.rules.ts";
 import { saveObjectionAnswer } from "#functions/objections/answer/save-answer.ts";
 import type { Reply } from "#functions/platform/reply.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { assignRoles } from "#functions/registry/seats/assign-roles.ts";
 import { showSeason } from "#functions/reports/season/show-season.handler.ts";
 import { showProvinceSeason } from "#functions/seasons/progress/show-province-season.ts";
@@ -105,11 +106,14 @@ async function findListed(who: string, params: Record<string, string>) {
   return items.find((item) => item.id === id);
 }
 
-async function expectEverywhere(expected: Expected) {
-  const nomination = (await deps.nominations.find(id))!;
-  await expectOnPages(nomination, expected);
-  await expectOnBoard(nomination, expected);
-  if (isNationalAward(nomination.award)) await expectInApi(expected);
+/** All places show the same unchanged rows, so they share one read of each. */
+function expectEverywhere(expected: Expected) {
+  return withRequestCache(async () => {
+    const nomination = (await deps.nominations.find(id))!;
+    await expectOnPages(nomination, expected);
+    await expectOnBoard(nomination, expected);
+    if (isNationalAward(nomination.award)) await expectInApi(expected);
+  });
 }
 
 async function expectOnPages(

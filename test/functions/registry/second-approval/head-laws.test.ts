@@ -3,6 +3,7 @@
 import { afterEach, expect, it } from "vitest";
 import { buildPersonWrites, buildSeatWrites } from "#functions/adapters/dynamodb/registry/registry-writes.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { withRequestCache } from "#functions/platform/request-cache.ts";
 import { nameStandIn } from "#functions/registry/seats/stand-in/name-stand-in.handler.ts";
 import { findSecondApprovers } from "#functions/who-may-act/second-approvers.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
@@ -69,13 +70,17 @@ async function listApprovers(role: RoleName, to: Person, from?: string, at?: str
 }
 
 /** Each way to fill a held seat with its approver, today and once the affiliations have ended. */
-async function listApprovals(office: Office): Promise<string[]> {
-  const approvals: string[] = [];
-  for (const role of seatRules.heads.filter((one) => office[one] !== "nobody"))
-    for (const [to, from] of [[newcomer], [proposer, holderOf(office, role)?.id]] as const)
-      for (const at of [deps.clock.now(), "2022-10-25T03:00:00.000Z"])
-        approvals.push(...(await listApprovers(role, to, from, at)).map((id) => `${role} to ${to.id} at ${at}: ${id}`));
-  return approvals;
+function listApprovals(office: Office): Promise<string[]> {
+  return withRequestCache(async () => {
+    const approvals: string[] = [];
+    for (const role of seatRules.heads.filter((one) => office[one] !== "nobody"))
+      for (const [to, from] of [[newcomer], [proposer, holderOf(office, role)?.id]] as const)
+        for (const at of [deps.clock.now(), "2022-10-25T03:00:00.000Z"])
+          approvals.push(
+            ...(await listApprovers(role, to, from, at)).map((id) => `${role} to ${to.id} at ${at}: ${id}`),
+          );
+    return approvals;
+  });
 }
 
 it.each(offices.filter((office) => seatRules.heads.some((role) => office[role] !== "nobody")))(
@@ -109,13 +114,15 @@ it.each(
 )("an empty seat can be filled if any independent person other than the recipient decides: %j", async (office) => {
   await openOffice(office);
   const independent = roles.filter((role) => office[role] === "independent").map((role) => people[role].id);
-  for (const role of seatRules.heads.filter((one) => office[one] === "nobody"))
-    for (const to of [newcomer, proposer, ...Object.values(people)]) {
-      const eligible = independent.filter((id) => id !== to.id);
-      const approvers = await listApprovers(role, to);
-      expect(approvers.length > 0, `${role} to ${to.id}`).toBe(eligible.length > 0);
-      expect(eligible).toEqual(expect.arrayContaining(approvers));
-    }
+  await withRequestCache(async () => {
+    for (const role of seatRules.heads.filter((one) => office[one] === "nobody"))
+      for (const to of [newcomer, proposer, ...Object.values(people)]) {
+        const eligible = independent.filter((id) => id !== to.id);
+        const approvers = await listApprovers(role, to);
+        expect(approvers.length > 0, `${role} to ${to.id}`).toBe(eligible.length > 0);
+        expect(eligible).toEqual(expect.arrayContaining(approvers));
+      }
+  });
 });
 
 it.each(offices.filter((office) => seatRules.heads.some((role) => office[role] === "independent")))(
@@ -123,13 +130,15 @@ it.each(offices.filter((office) => seatRules.heads.some((role) => office[role] =
   async (office) => {
     await openOffice(office);
 
-    for (const head of seatRules.heads.filter((one) => office[one] === "independent"))
-      for (const role of seatRules.heads) {
-        const { id, name, email } = people[head];
-        expect(await listApprovers(role, { ...newcomer, name })).toEqual(await listApprovers(role, newcomer));
-        expect(await listApprovers(role, { ...newcomer, email: email.replace("@", "+2@") })).not.toContain(id);
-        expect(await listApprovers(role, { ...newcomer, id })).not.toContain(id);
-      }
+    await withRequestCache(async () => {
+      for (const head of seatRules.heads.filter((one) => office[one] === "independent"))
+        for (const role of seatRules.heads) {
+          const { id, name, email } = people[head];
+          expect(await listApprovers(role, { ...newcomer, name })).toEqual(await listApprovers(role, newcomer));
+          expect(await listApprovers(role, { ...newcomer, email: email.replace("@", "+2@") })).not.toContain(id);
+          expect(await listApprovers(role, { ...newcomer, id })).not.toContain(id);
+        }
+    });
   },
 );
 
