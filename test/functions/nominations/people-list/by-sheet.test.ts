@@ -9,9 +9,10 @@ import { aDraft } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { parsePage } from "#test/support/page-reader.ts";
+import { withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { storedFixture, type StoredFixture } from "#test/support/stored-fixture.ts";
-import { aPerson, peopleListDriver } from "./people-list-fixture.ts";
+import { aPerson, buildPeopleWorkbook, peopleListDriver } from "./people-list-fixture.ts";
 
 let deps: StoredFixture;
 let lists: ReturnType<typeof peopleListDriver>;
@@ -163,6 +164,13 @@ describe("nominating people from a spreadsheet", () => {
       expect.stringContaining("đã đề nghị"),
     ]);
     expect(await loadNominations()).toHaveLength(1);
+  });
+
+  it("rejects a workbook that was cut short, and says why", async () => {
+    const file = await buildPeopleWorkbook([aPerson(1)]);
+    const page = await withoutWrites(deps, () => lists.upload("hoa", file.subarray(0, 500)));
+    expect(page.status).toBe(422);
+    expect(page.alerts.join()).not.toBe("");
   });
 
   it("is outdated once a namesake of one of its people has been nominated", async () => {
