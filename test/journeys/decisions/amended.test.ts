@@ -162,7 +162,8 @@ it("revokes the rest, leaving nothing to print, correct or revoke", async () => 
   const list = await desk.open("/decisions?season=dot-xuat-2022");
   expect(linksOf(list)).not.toContain(`${decision}/certificates.pdf`);
   const decisionPage = await desk.open(decision);
-  expect(linksOf(decisionPage).filter((href) => href.includes("/amend/"))).toEqual([]);
+  // A revoked award still joins its two names, so the answer about them can still be changed.
+  expect(linksOf(decisionPage).filter((href) => href.includes("/amend/"))).toEqual([`${decision}/amend/former-name`]);
   await season.advanceTime(86_400_000);
   const mailText = (await fetchEmailsTo(season.url, tuoi.officer))
     .map(({ text }) => text.replaceAll(/\s+/g, " "))

@@ -153,7 +153,11 @@ it("takes a system that serves one province through a year", async () => {
     // The director's name was mistyped.
     const { links } = await reviewer.open(toAlliance.url);
     const line = links.find(({ text }) => text.includes("Đính chính") && text.includes(director.personName))!;
-    const draft = await postForm(reviewer, line.href, "reason", { name: rightName, reason: "Gõ sai dấu" });
+    const draft = await postForm(reviewer, line.href, "reason", {
+      name: rightName,
+      whose: "own",
+      reason: "Gõ sai dấu",
+    });
     expectAccepted(
       await reviewer.send(draft, ({ action, multipart }) => action === draft.url && !multipart, { action: "send" }),
     );

@@ -246,6 +246,7 @@ describe("a province's proposal, in order", { shuffle: false }, () => {
     const form = await reviewer.open(paper.links.find((link) => /Đính chính.*Siu Ba/u.test(link.text))!.href);
     const draft = await reviewer.send(form, ({ fields }) => fields.has("reason"), {
       name: "Siu Bảy",
+      whose: "own",
       reason: "Đánh dấu nhầm.",
     });
     const path = new URL(draft.url).pathname;
