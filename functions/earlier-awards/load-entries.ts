@@ -99,8 +99,8 @@ export const findRecordedDuplicate = async (
 ): Promise<PastAward | undefined> => (await compareWithHistory(deps, entry, others)).duplicate;
 
 /**
- * Creates `findRecordedDuplicate` for a list's rows in one unit, which come from no recorded paper and correct none. It
- * prepares the unit's history once for all of them.
+ * Creates the check of an old register's rows in one unit. It answers as `findRecordedDuplicate` does, but loads the
+ * unit's history once. It does not serve an entry that comes from a recorded paper, or corrects one.
  */
 export async function createRowDuplicateFinder(deps: EntryDeps, organisationId: string) {
   const { awards, names } = await loadUnitAwards(deps, { organisationId });

@@ -4,8 +4,7 @@ import { runNpmQuietly } from "./npm.js";
 
 /** @typedef {{ readonly platform: string, readonly nodeVersion: string, readonly nodePath: string }} Machine */
 
-/** A major version. */
-const oldestNode = 26;
+const oldestNodeMajor = 26;
 
 /** @type {Machine} */
 const thisMachine = {
@@ -22,12 +21,12 @@ const thisMachine = {
  */
 export async function provideNode(workFolder, { platform, nodeVersion, nodePath } = thisMachine) {
   // Earlier releases ran on a Node in node_modules, which the launcher's `npm ci` has just deleted.
-  if (Number.parseInt(nodeVersion, 10) >= oldestNode && existsSync(nodePath)) return nodePath;
+  if (Number.parseInt(nodeVersion, 10) >= oldestNodeMajor && existsSync(nodePath)) return nodePath;
   const pinned = platformPackages(platform)?.node;
   const binary = pinned && (await findOrInstall(pinned, workFolder));
   if (binary !== undefined) return binary;
   throw new Error(
-    `this is Node ${nodeVersion}, and no newer one could be installed for ${platform}: install Node ${oldestNode} or later from https://nodejs.org`,
+    `this is Node ${nodeVersion}, and no newer one could be installed for ${platform}: install Node ${oldestNodeMajor} or later from https://nodejs.org`,
   );
 }
 

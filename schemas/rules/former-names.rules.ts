@@ -59,8 +59,8 @@ function listAnsweredPairs(
 }
 
 /**
- * Creates a filter that drops the awards which cannot decide what is a person's own. It keeps those under her name, and
- * under any name of a renamed award. Each name is normalised once, however many people are looked up.
+ * Creates a filter that narrows a unit's awards to those that may be one person's: the awards under her name, and under
+ * any name of a renamed award. Each name is normalised once, however many people are looked up.
  */
 export function createPersonFilter(): (name: string, awards: readonly PastAward[]) => PastAward[] {
   const keys = new Map<string, string>();

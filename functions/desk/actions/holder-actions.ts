@@ -67,11 +67,17 @@ export async function remindOfOverdue(
     isWanted: (one) => !findPause(one) && (seat !== undefined || mayRemindUnit(one)),
     limit,
   });
-  const counts =
-    seat && overdue.length === limit ? await loadHeldCounts(deps, await deps.nominations.countOpen(), {}, scope) : [];
-  const total = sumCounts(selectOverdueToRemind(counts.filter((count) => count.holder === holder)));
+
+  const mayBeCut = seat !== undefined && overdue.length === limit;
+  const total = mayBeCut ? await countOverdueToRemind(deps, { holder, scope }) : 0;
+
   return sendReminders(deps, overdue, by, {
     deadline: addSeconds(startedAt, recordBudgetSeconds),
     total: total > limit ? total : undefined,
   });
+}
+
+async function countOverdueToRemind(deps: RemindDeps, { holder, scope }: HolderOnBoard): Promise<number> {
+  const counts = await loadHeldCounts(deps, await deps.nominations.countOpen(), {}, scope);
+  return sumCounts(selectOverdueToRemind(counts.filter((count) => count.holder === holder)));
 }

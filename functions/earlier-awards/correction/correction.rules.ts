@@ -89,7 +89,6 @@ export function readCertificateWording(
   return { salutation: typed ?? salutation ?? line.salutation, position, merit };
 }
 
-/** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
 export function correctionForm(
   language: Language,
   corrected: CorrectedLine & { readonly listed: SubmissionEntry; readonly question: NameQuestion },
@@ -100,23 +99,31 @@ export function correctionForm(
   const paper =
     kind === "decision" ? decisionFields(language, submission, today) : paperFields(language, submission, today);
   const messages = correctionMessages[language];
-  const codes = [...(listed.award ? [listed.award] : []), ...(kind === "proposal" ? listOtherAwards(listed) : [])];
-  const name =
-    listed.nominee?.kind === "individual"
-      ? field.personName({ label: messages.name, maxChars: 120 })
-      : field.name({ label: messages.name, maxChars: 200 });
-  const options = codes.map((value) => ({ value, label: getAward(value).name[language] }));
+
   return defineForm(language, {
-    name: field.when(!isPaperOnly, name),
+    name: field.when(!isPaperOnly, nameField(messages.name, listed)),
     whose: field.when(!isPaperOnly, nameOwnerFieldIfRenamed(language, question)),
     ...certificateFields(language, corrected),
-    award: field.when(!isPaperOnly, field.choice({ label: messages.award, options })),
+    award: field.when(!isPaperOnly, awardField(language, submission, listed)),
     number: field.when(asksPaper(line), paper.number),
     swaps: field.when(kind === "decision", swapField(language)),
     date: field.when(asksPaper(line), paper.date),
     wholePaper: field.when(others.length > 0, field.checkbox({ label: messages.wholePaper(others.length) })),
     reason: field.prose({ label: messages.reason, maxChars: 500, rows: 3 }),
   });
+}
+
+function nameField(label: string, { nominee }: SubmissionEntry) {
+  return nominee?.kind === "individual"
+    ? field.personName({ label, maxChars: 120 })
+    : field.name({ label, maxChars: 200 });
+}
+
+/** A grantor may give another award than the proposed one. An alliance's own decision has only one. */
+function awardField(language: Language, { kind }: ProvinceSubmission, listed: SubmissionEntry) {
+  const codes = [...(listed.award ? [listed.award] : []), ...(kind === "proposal" ? listOtherAwards(listed) : [])];
+  const options = codes.map((value) => ({ value, label: getAward(value).name[language] }));
+  return field.choice({ label: correctionMessages[language].award, options });
 }
 
 function certificateFields(language: Language, corrected: CorrectedLine) {

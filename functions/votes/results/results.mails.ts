@@ -132,9 +132,9 @@ export function buildVoterResultMail(
 ): Mail {
   const isAsked = isOrganiser(session, to, false);
   const pageBlocks = isSeated ? resultPageBlocks(session, publicUrl) : receiptPageBlocks(session, publicUrl);
-  const linksExpireAt = addSeconds(session.closesAt, sessionRules.linkDaysAfterClosing * 86_400);
-  const linkNotes = hasLiveLink ? [messages.linkValidity(formatLongDate(toLocalDate(linksExpireAt), "vi"))] : [];
+  const linkNotes = hasLiveLink ? [formatLinkValidity(session)] : [];
   const lapseBlocks = lapsedOpinionBlocks(session, to);
+
   const mail = buildSessionMail(
     session,
     "result-told",
@@ -150,8 +150,14 @@ export function buildVoterResultMail(
       ...linkNotes.map(smallPrint),
     ],
   );
+
   if (lapseBlocks.length > 0) return mail;
   return holdUnlessAsked(mail, session, isAsked, isSeated ? undefined : [...quoteResults(session), ...linkNotes]);
+}
+
+function formatLinkValidity({ closesAt }: Session): string {
+  const expiresAt = addSeconds(closesAt, sessionRules.linkDaysAfterClosing * 86_400);
+  return messages.linkValidity(formatLongDate(toLocalDate(expiresAt), "vi"));
 }
 
 const resultPageBlocks = ({ id }: Session, publicUrl: string): MailBlock[] => [

@@ -33,11 +33,14 @@ export function resolveMergedRows(
   const known = new Set(columns.flat());
   // Where every row is a record of its own, a merged remark is about each of them too.
   const isShared = (index: number) => known.has(index) || (keyIndex < 0 && index !== serialIndex);
+
   const open = new Map<number, { readonly source: TableRow; readonly bottom: number }>();
   const resolved: ResolvedRow[] = [];
   let serialBottom = 0;
   for (const row of rows) {
     if (row.number <= headerEnd) continue;
+
+    // A hidden row can still begin a merge.
     const starting = mergesByTop.get(row.number) ?? [];
     for (const [index, { bottom }] of open) if (bottom < row.number) open.delete(index);
     const inherited = [...open];
@@ -45,24 +48,25 @@ export function resolveMergedRows(
       if (bottom > row.number && isShared(left)) open.set(left, { source: row, bottom });
     serialBottom = starting.find(({ left }) => left === serialIndex)?.bottom ?? serialBottom;
     if (row.hidden) continue;
+
     const keySource = inherited.find(([index]) => index === keyIndex)?.[1].source;
     const previous = resolved.at(-1);
     if (keySource && previous && previous.number >= keySource.number) {
       resolved[resolved.length - 1] = appendLines(previous, row);
       continue;
     }
+
     const cells = inherited.length === 0 ? row.cells : Array.from(row.cells);
     for (const [index, { source }] of inherited) Object.assign(cells, { [index]: source.cells[index] });
-    const isBanner = starting.some(
-      ({ left, right }) =>
-        cellText(cells[left]) !== "" &&
-        columns.filter((indexes) => indexes.some((at) => left <= at && at <= right)).length > 1,
-    );
+    const isBanner = starting.some((merge) => cellText(cells[merge.left]) !== "" && spansColumns(merge, columns));
     const ownCellCount = row.cells.filter(isFilled).length;
     resolved.push({ ...row, cells, isBanner, ownCellCount, sharesSerial: row.number <= serialBottom });
   }
   return resolved;
 }
+
+const spansColumns = ({ left, right }: Table["merges"][number], columns: MergeLayout["columns"]): boolean =>
+  columns.filter((indexes) => indexes.some((at) => left <= at && at <= right)).length > 1;
 
 const appendLines = (record: ResolvedRow, row: TableRow): ResolvedRow => ({
   ...record,

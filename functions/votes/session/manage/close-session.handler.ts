@@ -35,15 +35,18 @@ export async function closeSessionRoute(
   const showRefusal = (title: string, next: string) =>
     htmlReply(pageContext, SessionActionRefusedPage, { session, title, next }, 409);
   const closedPath = `${routes.session(session.id)}?said=close`;
+
   // The count may be quicker than the second request of a double click.
   const isRepeat = method === "POST" && session.state !== "cancelled" && session.closedEarly?.round === session.round;
   if (session.state !== "open") return isRepeat ? seeOther(closedPath) : showRefusal(closed.title, closed.next);
+
   if (method === "GET") {
     const { voters, canCloseEarly } = await loadPendingBallots(deps, session);
     return canCloseEarly
       ? htmlReply(pageContext, CloseSessionPage, { session, missing: voters.length })
       : showRefusal(close.no, close.noNext);
   }
+
   switch (await closeEarly(deps, session, viewer.person.id)) {
     case "closed":
       return seeOther(closedPath);
