@@ -1,4 +1,3 @@
-import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { listAwardConcerns } from "#functions/nominations/concerns/stored-concerns.rules.ts";
 import { ballotForm } from "#functions/votes/ballot/ballot-form.rules.ts";
@@ -8,6 +7,7 @@ import { listCandidateConcerns } from "#functions/votes/ballot/groups/candidate-
 import { stableId } from "#infra/scenarios/demo/browser.ts";
 import { sampleCooperative, loadGroupsOf2021 } from "#infra/scenarios/season/clusters.ts";
 import { anId, aCandidate, aSession, aVoter } from "#test/support/a-session.ts";
+import { measureGzipBytes } from "#test/support/gzip-size.ts";
 import { renderPage } from "#test/support/render-component.tsx";
 
 const session = aSession(
@@ -164,7 +164,7 @@ describe("the ballot page with sixty nominees", () => {
       });
       expect(page.match(/<legend/g)).toHaveLength(60);
       expect(page).toMatch(/: 73\/100 · [^<]*: 68 · [^<]*: 90\/100</);
-      expect(gzipSync(page).length).toBeLessThan(14_000);
+      expect(measureGzipBytes(page)).toBeLessThan(14_000);
     }
   });
 
