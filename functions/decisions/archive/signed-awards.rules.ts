@@ -2,6 +2,7 @@ import type { AmendmentSummary, Decision } from "#schemas/decision.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import type { Organisation, PastAward } from "#schemas/registry/registry.ts";
 import { lineageNames } from "#schemas/rules/award-history.rules.ts";
+import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { decisionCode, readDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { buildPastAward } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { normaliseUnitName } from "#schemas/values/normalise-text.ts";
@@ -51,7 +52,7 @@ export function isAwardOfLineage(
 ): boolean {
   if (!isCollective || !lineage.some(({ id }) => id === row.organisationId)) return false;
   const names = lineageNames(lineage).map(normaliseUnitName);
-  const signedNames = [row.nominee, row.correctedTo ?? row.nominee].map(normaliseUnitName);
+  const signedNames = [row.nominee, getPresentRowName(row)].map(normaliseUnitName);
   return isUnitSigned || signedNames.some((name) => names.includes(name));
 }
 

@@ -2,6 +2,7 @@ import { certificateHeadline, isPrintedName } from "#functions/nominations/lette
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { AmendedLine } from "#schemas/documents/amended-line.ts";
 import type { NumberInYear, ProducedDocument } from "#schemas/documents/produced-document.ts";
+import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { listSignedAwards } from "../archive/signed-awards.rules.ts";
 import type { SignedDocument } from "../archive/signed-record.rules.ts";
 
@@ -33,12 +34,14 @@ export function judgeCertificates(
     // A roll number such as `05.02/2023` holds the position in the decision's list.
     const line = awards[Number(/\.(\d+)\//u.exec(rollNumber)?.[1]) - 1];
     if (!line) return "unlisted";
-    const { nominee, correctedTo = nominee, amendedLine = {}, revokedBy } = line.row;
+    const { nominee, amendedLine = {}, revokedBy } = line.row;
     const renames = changes.filter((c) => c.nominationId === line.nominationId && c.part === "name");
     const signedNames = [nominee, ...renames.map(({ to }) => to)];
     if (!signedNames.some((signed) => isPrintedName(name, signed))) return "unlisted";
     if (revokedBy !== undefined) return "revoked";
-    return isPrintedName(name, correctedTo) && printsAmendedParts(about, amendedLine) ? "current" : "corrected";
+    return isPrintedName(name, getPresentRowName(line.row)) && printsAmendedParts(about, amendedLine)
+      ? "current"
+      : "corrected";
   });
   const status = certificateStatuses.find((candidate) => statuses.includes(candidate));
   return { count, status: status ?? "unlisted" };

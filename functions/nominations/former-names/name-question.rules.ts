@@ -5,6 +5,7 @@ import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
+import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { isKnownByName, mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
 import { pastAwardTitle } from "../eligibility/past-awards.rules.ts";
 import { formerNameMessages } from "./former-names.messages.ts";
@@ -67,7 +68,7 @@ function describeAwards(question: NameQuestion, language: Language): string {
 function formatAwards({ name, awards }: NameQuestion, language: Language): string {
   const messages = formerNameMessages[language];
   const described = awards.map((past) => {
-    const present = past.correctedTo ?? past.nominee;
+    const present = getPresentRowName(past);
     const details = [past.year, ...(present === name ? [] : [messages.nowNamed(present)])];
     return `${pastAwardTitle(past, language)} (${details.join(", ")})`;
   });

@@ -5,6 +5,7 @@ import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
+import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { KnownPerson } from "./list-namesakes.rules.ts";
 
@@ -27,7 +28,7 @@ export async function loadKnownPeople(
   const awarded = [...units].flatMap(([organisationId, { awards, names }]) =>
     awards
       .filter(({ nominee }) => !names.includes(nominee))
-      .map(({ nominee, correctedTo = nominee, namesake }) => ({ name: correctedTo, namesake, organisationId })),
+      .map((past) => ({ name: getPresentRowName(past), namesake: past.namesake, organisationId })),
   );
   const signed = papers
     .flatMap(({ issue, entries }) => (issue ? entries : []))

@@ -1,6 +1,7 @@
 import { NomineeKindSchema } from "#schemas/catalogue-codes.ts";
 import { getAward, isAwardCode } from "#schemas/catalogue/awards.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
+import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { findSameAward, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
 import { normaliseUnitName, stripTitles } from "#schemas/values/normalise-text.ts";
 
@@ -63,7 +64,7 @@ function listNomineesAwards(row: PastAward, { nameKeysByAward, unitNames }: Know
   const similar = [...nameKeysByAward].flatMap(([past, keys]) =>
     keys.some((key) => rowKeys.includes(key)) ? [past] : [],
   );
-  const nominee = { name: row.correctedTo ?? row.nominee, namesake: row.namesake };
+  const nominee = { name: getPresentRowName(row), namesake: row.namesake };
   return [
     ...similar.filter((past) => hasSameKeyName(past, row)),
     ...NomineeKindSchema.options.flatMap((kind) => selectOwnAwards({ ...nominee, kind }, similar, unitNames)),
@@ -77,10 +78,13 @@ function mayCorrect(row: PastAward, past: PastAward): boolean {
 }
 
 /** Coarse keys that spare a unit with thousands of awards the comparison of every two names. */
-function listNameKeys({ award, nominee, correctedTo = nominee }: PastAward, unitNames: readonly string[]): string[] {
+function listNameKeys(past: PastAward, unitNames: readonly string[]): string[] {
+  const { award, nominee } = past;
   if (isAwardCode(award) && getAward(award).perCluster) return [""];
   const toKey = (name: string) => normaliseUnitName(stripTitles(name));
-  return [nominee, correctedTo].map(toKey).map((key) => (unitNames.some((name) => toKey(name) === key) ? "" : key));
+  return [nominee, getPresentRowName(past)]
+    .map(toKey)
+    .map((key) => (unitNames.some((name) => toKey(name) === key) ? "" : key));
 }
 
 const isInSameList = (past: PastAward, row: PastAward): boolean =>
