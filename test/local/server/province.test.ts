@@ -68,7 +68,7 @@ it("leads one province from an empty server to a recorded giấy khen", async ()
   expect(offered.map((option) => option.getAttribute("value")).filter(Boolean)).toEqual(["Đắk Lắk"]);
 
   for (const { text } of [await admin.open("/registry"), await admin.open("/nominations/none")])
-    expect(text).not.toMatch(/Cụm thi đua của năm|gọi Ban Tổ chức|hỏi Ban Tổ chức/u);
+    expect(text).not.toMatch(/Cụm thi đua của năm|gọi Ban phụ trách|hỏi Ban phụ trách/u);
   for (const browser of [admin, createBrowser(site)])
     for (const path of ["/", "/nominations/none", routes.ballot("cut"), routes.ballot("a".repeat(43))])
       expect(parse((await browser.open(path)).html).querySelector("footer")?.textContent).toContain(
