@@ -42,6 +42,7 @@ const oneStepReleases = [
   "d97e5c19",
   "c31de4e1",
   "4ef3bcd4",
+  "248caf88",
 ];
 const oneDeployment = { obstacles: [] };
 

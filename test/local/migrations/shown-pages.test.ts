@@ -15,6 +15,7 @@ it.each([
   { name: "format-18-open-vote", what: "a waiting correction, reused papers and a kept mailbox", pageCount: 5 },
   { name: "format-19-open-vote", what: "an old Word file, one file as two papers, and blank papers", pageCount: 2 },
   { name: "format-20-open-vote", what: "a cut upload, waiting corrections and old registers", pageCount: 11 },
+  { name: "format-21-open-vote", what: "two cut uploads, corrected names and an ended unit", pageCount: 14 },
 ] as const)("$name shows $what as its release did", async ({ name, pageCount }) => {
   await using folder = await unpackOldFolder(name);
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });
