@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import { reportHandledError } from "#functions/platform/report-failure.ts";
 import type { WebhookSender } from "#functions/ports/webhooks.ts";
+import { isSuccessful, postOnNewConnection } from "./post-on-new-connection.ts";
 
 /** A request that takes longer counts as failed and is retried later. */
 const timeoutMs = 5_000;
@@ -14,24 +15,21 @@ export const sendWebhook: WebhookSender = async ({ url, secret }, { id, at, body
   const key = Buffer.from(secret.slice("whsec_".length), "base64");
   const signature = createHmac("sha256", key).update(`${id}.${seconds}.${body}`).digest("base64");
   try {
-    const response = await fetch(url, {
-      method: "POST",
+    const response = await postOnNewConnection(url, {
       body,
-      redirect: "manual",
       headers: {
         "content-type": "application/json",
         "webhook-id": id,
         "webhook-timestamp": seconds,
         "webhook-signature": `v1,${signature}`,
       },
-      signal: AbortSignal.timeout(timeoutMs),
+      timeoutMs,
     });
-    await response.body?.cancel();
-    return response.ok ? undefined : `HTTP ${response.status}`;
+    response.destroy();
+    return isSuccessful(response) ? undefined : `HTTP ${response.statusCode}`;
   } catch (error) {
     reportHandledError(error, "Call webhook");
-    const cause = error instanceof Error ? error.cause : undefined;
-    const code: unknown = cause instanceof Error && Reflect.get(cause, "code");
+    const code: unknown = error instanceof Error && error.name !== "AbortError" && Reflect.get(error, "code");
     return typeof code === "string" ? code : "no answer";
   }
 };

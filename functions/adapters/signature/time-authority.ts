@@ -5,6 +5,7 @@ import { AlgorithmIdentifier, MessageImprint, PKIStatus, TimeStampReq, TimeStamp
 import { Unavailable } from "#functions/platform/pure/errors.ts";
 import { reportHandledError } from "#functions/platform/report-failure.ts";
 import { timeStampRules, type TimeStampRules } from "#schemas/catalogue/documents/time-stamp-rules.ts";
+import { isSuccessful, postOnNewConnection } from "../post-on-new-connection.ts";
 import { oid, validateCertificateChain } from "./certificates.ts";
 import { readTimeStamp } from "./read-time-stamp.ts";
 
@@ -51,14 +52,16 @@ async function requestTimeStamp(
   const imprint = createHash("sha256").update(signature).digest();
   const nonce = randomBytes(16);
   nonce[0] = ((nonce[0] ?? 0) & 0x3f) | 0x40; // No sign bit, and no leading zero that DER would drop.
-  const response = await fetch(url, {
-    method: "POST",
+  const response = await postOnNewConnection(url, {
     headers: { "content-type": "application/timestamp-query" },
-    body: Buffer.from(encodeTimeStampRequest(imprint, nonce)),
-    signal: AbortSignal.timeout(rules.timeoutSeconds * 1000),
-    redirect: "error",
+    body: encodeTimeStampRequest(imprint, nonce),
+    timeoutMs: rules.timeoutSeconds * 1000,
   });
-  if (!response.ok) throw new Error(`Time-stamping authority returned HTTP ${response.status}`);
+  if (!isSuccessful(response)) {
+    response.destroy();
+    throw new Error(`Time-stamping authority returned HTTP ${response.statusCode}`);
+  }
+
   const body = await readLimitedBody(response);
   const { status, timeStampToken } = new TimeStampResp({ schema: fromBER(body).result });
   if (!grantedStatuses.has(status.status) || !timeStampToken)
@@ -81,14 +84,12 @@ async function requestTimeStamp(
 
 const grantedStatuses = new Set<number>([PKIStatus.granted, PKIStatus.grantedWithMods]);
 
-async function readLimitedBody(response: Response): Promise<Uint8Array<ArrayBuffer>> {
+async function readLimitedBody(response: AsyncIterable<Uint8Array>): Promise<Uint8Array<ArrayBuffer>> {
   const parts: Uint8Array[] = [];
   let size = 0;
-  for await (const part of response.body ?? []) {
-    const bytes: unknown = part;
-    if (!(bytes instanceof Uint8Array)) continue;
-    parts.push(bytes);
-    size += bytes.length;
+  for await (const part of response) {
+    parts.push(part);
+    size += part.length;
     if (size > maxResponseBytes) throw new Error("Time-stamping authority's response is too large");
   }
   return Uint8Array.from(Buffer.concat(parts));

@@ -134,6 +134,6 @@ function formatFailureReason(why: string, language: Language): string {
   const [, status] = /^HTTP (\d{3})$/.exec(why) ?? [];
   if (status !== undefined) return messages.refused(status);
   if (/^(ENOTFOUND|EAI_AGAIN)$/.test(why)) return messages.unknownName;
-  if (/CERT|SSL|TLS|VERIFY/.test(why)) return messages.insecure;
+  if (/CERT|EPROTO|SSL|TLS|VERIFY/.test(why)) return messages.insecure;
   return /TIMEOUT|^no answer$/.test(why) ? messages.slow : messages.unreachable;
 }

@@ -212,6 +212,7 @@ describe("webhooks", () => {
     ["ENOTFOUND", "không có tên miền này"],
     ["ECONNREFUSED", "không kết nối được"],
     ["DEPTH_ZERO_SELF_SIGNED_CERT", "chưa có chứng thư hợp lệ"],
+    ["EPROTO", "chưa có chứng thư hợp lệ"],
     ["no%20answer", "không trả lời kịp"],
     ["<b>", "không kết nối được"],
   ])("explain a delivery failure to the administrator: %s", async (why, expectedText) => {
