@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { basename } from "node:path";
 import { text } from "node:stream/consumers";
 import { forwardRequest } from "#infra/scenarios/faults/fault-proxies.ts";
+import { currentDataFormat } from "#schemas/runtime/data-format.ts";
 import { workTable } from "#schemas/runtime/tables.ts";
 
 export const accountId = "123456789012";
@@ -51,6 +52,8 @@ export const aReadyAccount = () => ({
   canDelete: () => Promise.resolve(true),
   /** Where Lambda's Invoke API is served. Without it, an invocation only counts as a change. */
   invokeUrl: "",
+  /** The data format that such an invocation reports, as `MigrateData` would. */
+  dataFormat: currentDataFormat,
   guardDutyError: "",
   guardDutyMessage: "",
   lambdaConcurrency: 1000,
@@ -238,7 +241,7 @@ function recordInvocation(aws: AccountState, call: string, response: ServerRespo
     return;
   }
   aws.changes.push(["Invoke", call]);
-  response.end("{}");
+  response.end(JSON.stringify({ from: aws.dataFormat, to: aws.dataFormat, applied: [] }));
 }
 
 /** Serves, on a loopback port, the AWS calls that `deploy` and `trial` make, and the deployed pages. */
