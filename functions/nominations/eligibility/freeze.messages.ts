@@ -45,6 +45,10 @@ export const freezeMessages = defineMessages({
         next: "Đơn vị đề nghị và người đang giữ hồ sơ được gửi thư.",
       },
     },
+    stillPaused: {
+      title: "Đã ghi kết quả, nhưng hồ sơ chưa được xét tiếp",
+      next: (pause: string) => `Hồ sơ còn chờ vì lý do khác: “${pause}”.`,
+    },
     links: {
       freeze: "Tạm dừng xét",
       lift: "Cho xét tiếp",
@@ -95,6 +99,10 @@ export const freezeMessages = defineMessages({
         title: "The nomination has resumed",
         next: "The nominating unit and the current holder are emailed.",
       },
+    },
+    stillPaused: {
+      title: "The outcome is recorded, but the nomination has not resumed",
+      next: (pause) => `It still waits for another reason: “${pause}”.`,
     },
     links: { freeze: "Put on hold", lift: "Resume", refuse: "Refuse the award", proposal: "See the proposed refusal" },
   },

@@ -13,7 +13,7 @@ export const freezeFormMessages = defineMessages({
       lift: {
         title: "Kết thúc việc tạm dừng",
         lead: "Dùng khi việc cần làm rõ đã có kết luận hoặc đã kết thúc.",
-        then: "Trừ khi có vi phạm, hồ sơ được xét tiếp ở đúng bước đang dừng. Người đang giữ hồ sơ được bù số ngày làm việc đã tạm dừng. Đơn vị đề nghị và người đang giữ hồ sơ nhận thư báo.",
+        then: "Trừ khi có vi phạm hoặc còn phải chờ việc khác, hồ sơ được xét tiếp ở đúng bước đang dừng. Người đang giữ hồ sơ được bù số ngày làm việc đã tạm dừng. Đơn vị đề nghị và người đang giữ hồ sơ nhận thư báo.",
         act: "Ghi kết quả",
       },
     },
@@ -62,7 +62,7 @@ export const freezeFormMessages = defineMessages({
       lift: {
         title: "Lift the hold",
         lead: "For when the matter has been concluded or dropped.",
-        then: "Unless a violation was found, it resumes at its current stage. The holder gets the held working days back. The nominating unit and the holder are notified by email.",
+        then: "Unless a violation was found or it waits for something else, it resumes at its current stage. The holder gets the held working days back. The nominating unit and the holder are notified by email.",
         act: "Record the outcome",
       },
     },
