@@ -1,6 +1,8 @@
+import type { ValuesOf } from "#functions/platform/forms/form.rules.ts";
+import { answerSettled } from "#functions/platform/forms/late-answer.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { actorFromSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
-import { htmlReply, type Reply, seeOther } from "#functions/platform/reply.ts";
+import { htmlReply, type Reply } from "#functions/platform/reply.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
@@ -40,7 +42,7 @@ export async function commitStaff(deps: CommitStaffDeps, request: SignedInReques
   const deadline = addSeconds(deps.clock.now(), writeBudgetSeconds);
   const seat = findViewerSeat(viewer, ["administrator"]);
   if (!seat) throw new NotFound("Only an administrator can see a staff list");
-  if (method === "POST" && sheet.state === "counted") return seeOther(path);
+  if (method === "POST" && sheet.state === "counted") return answerLateForm(deps, request, sheet);
 
   const lines = await deps.registrySheets.listLines(sheet, query.get("after") ?? undefined);
   return serveForm(request, {
@@ -53,6 +55,12 @@ export async function commitStaff(deps: CommitStaffDeps, request: SignedInReques
       const plan = await planStaff(deps, keepSurnames(sheet, surnames), viewer.person, pageContext.language);
       if (!matchesPreview(plan, sheet)) return showStale();
 
+      if (!hasChanges(plan)) {
+        await deps.registrySheets.markStaffSaved(sheet.id);
+        return answerLateForm(deps, request, sheet);
+      }
+
+      await deps.registrySheets.saveStaffAnswer(sheet.id, hashAnswer(deps, { reason, surnames }));
       const authorship = { by: { person: viewer.person, seat }, reason, formVersion: sheet.id };
       const result = await runSteps(deps, listSteps(deps, plan, authorship), deadline);
       if (result.outcome === "stale") return showStale();
@@ -64,6 +72,22 @@ export async function commitStaff(deps: CommitStaffDeps, request: SignedInReques
     },
   });
 }
+
+/** Answers a form that found every row saved. It succeeds only if it repeats the one that saved them. */
+function answerLateForm(
+  deps: CommitStaffDeps,
+  { pageContext, path, form: posted }: SignedInRequest,
+  { answerHash, staff }: StaffImport,
+): Promise<Reply> {
+  const form = commitSheetForm(pageContext.language, staff.surnames).parse(posted);
+  const isRepeat = form.values !== undefined && hashAnswer(deps, form.values) === answerHash;
+  return answerSettled(pageContext, path, { isRepeat, form });
+}
+
+const hashAnswer = ({ hasher }: CommitStaffDeps, { reason, surnames = [] }: ValuesOf<typeof commitSheetForm>): string =>
+  hasher(JSON.stringify([reason, surnames.toSorted()]));
+
+const hasChanges = ({ stepHashes, phones }: Plan): boolean => stepHashes.length > 0 || phones.size > 0;
 
 /** The plan may have fewer steps than the preview, because an earlier request has saved some. */
 const matchesPreview = (plan: Plan, { staff }: StaffImport): boolean =>
