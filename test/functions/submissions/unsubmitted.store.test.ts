@@ -55,6 +55,8 @@ describe("nominations that await a submission, in order", { shuffle: false }, ()
   });
 
   it("offers more dossiers than one submission holds, says so, and leads to the rest", async () => {
+    // Each copy gets its own id, and so its own nominee.
+    await change({ nominee: { ...nomination.nominee, name: `Tổ ${nomination.id}` } });
     cloneRecords(deps.databaseFile, maxSubmissionEntries);
     const open = async (path: string) => {
       const request = aPageRequest({ query: new URLSearchParams(path.split("?")[1]) });
