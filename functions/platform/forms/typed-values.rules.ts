@@ -68,17 +68,8 @@ const fullStopPattern = /(?<=^(?:\d+|mrs?|ms|dr|ts|ths)|@\S+\.(?:vn|com(?! ?\. ?
  */
 export function readEmail(text: string): Reading {
   if (text.length > maxEmailInputChars) return invalid;
-  const addresses = normaliseTyped(text)
-    .replaceAll("mailto:", "")
-    .replaceAll(/ ?@ ?/gu, "@")
-    .replaceAll(fullStopPattern, " ")
-    .replaceAll(/(?<=[a-z\d]) ?\. ?(?=[a-z\d])/gu, ".")
-    .replace(/,(?=(?:com|vn)$)/u, ".")
-    .replace(/^[^<@]*<([^<>]*)>[.,;]?$/u, "$1")
-    .split(/[ ,;<>"“”]+/u)
-    .map((word) => word.replace(/\.$/u, ""))
-    .filter((word) => word !== "");
-  const valid = [...new Set(addresses.filter((address) => Email.safeParse(address).success))];
+  const addresses = splitAddressText(text);
+  const valid = listEmailAddresses(text);
   const [value] = valid;
   // In `nguyen hoa@htx.vn` the first word may belong to the address.
   if (value === undefined || valid.length > 1 || addresses.some((word) => word !== value)) return suggest(valid);
@@ -88,6 +79,24 @@ export function readEmail(text: string): Reading {
     .replace(/\.(?:con|cmo|comm|vom)$/u, ".com")
     .replace(/@(?:(?:gmial|gamil|gmai|gmal|gmaill|gnail)\.com|gmail\.co)$/u, "@gmail.com");
   return corrected === value ? { kind: "value", value } : suggest([corrected]);
+}
+
+/** Lists the distinct addresses in a short text, without the names and punctuation around them. */
+export const listEmailAddresses = (text: string): string[] => [
+  ...new Set(splitAddressText(text).filter((word) => Email.safeParse(word).success)),
+];
+
+function splitAddressText(text: string): string[] {
+  return normaliseTyped(text)
+    .replaceAll("mailto:", "")
+    .replaceAll(/ ?@ ?/gu, "@")
+    .replaceAll(fullStopPattern, " ")
+    .replaceAll(/(?<=[a-z\d]) ?\. ?(?=[a-z\d])/gu, ".")
+    .replace(/,(?=(?:com|vn)$)/u, ".")
+    .replace(/^[^<@]*<([^<>]*)>[.,;]?$/u, "$1")
+    .split(/[ ,;<>()"“”]+/u)
+    .map((word) => word.replace(/\.$/u, ""))
+    .filter((word) => word !== "");
 }
 
 /**
