@@ -51,7 +51,9 @@ export function openStatesService({
   const history = createHistoryStore(database);
   const compile = createExpressionCompiler(clock.now);
   const compileDefinition = (definition: string) => compileMachineDefinition(definition, compile);
-  const machineOf = memoizeByRevision((revision) => compileDefinition(machines.definitionOf(revision)));
+  const compiled = new Map<number, CompiledMachine>();
+  const machineOf = (revision: number) =>
+    compiled.getOrInsertComputed(revision, () => compileDefinition(machines.definitionOf(revision)));
   const checkpoint = createCheckpointWriter({ database, executions, history });
   const engine = startEngine({ executions, checkpoint, machineOf, clock, invoke, onFailed });
 
@@ -92,14 +94,5 @@ export function openStatesService({
       await engine.close();
       database.close();
     },
-  };
-}
-
-function memoizeByRevision(make: (revision: number) => CompiledMachine) {
-  const cache = new Map<number, CompiledMachine>();
-  return (revision: number): CompiledMachine => {
-    const machine = cache.get(revision) ?? make(revision);
-    cache.set(revision, machine);
-    return machine;
   };
 }
