@@ -1,5 +1,7 @@
 import type { Instant, Language, LocalDate } from "../primitives.ts";
 
+// Do not use `Temporal`, here or elsewhere: Homebrew's and conda-forge's builds of Node 26 lack it.
+
 const vietnamOffsetMs = 7 * 3_600_000;
 const weekdayNames = {
   vi: ["Chủ Nhật", "thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "thứ Bảy"],
