@@ -8,6 +8,7 @@ import { countMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
 import { seasonMessages } from "./season.messages.ts";
 import type { PlaceTally, SeasonPicture, SeasonTally, Tally } from "./season.rules.ts";
+import { listSilentNames } from "./silent-provinces.rules.ts";
 
 const Legend = ({ lead, keys }: { readonly lead: string; readonly keys: readonly (readonly [Child, string])[] }) => (
   <p class="facts legend">
@@ -50,13 +51,15 @@ type ProvincesProps = {
   readonly places: readonly PlaceTally[];
   readonly unit: number;
   readonly hrefOf: (province: string) => string | undefined;
+  /** The page lists the provinces without nominations elsewhere. */
+  readonly omitsSilent?: boolean;
 };
 
-export function ProvinceGrid({ places, unit, hrefOf }: ProvincesProps) {
+export function ProvinceGrid({ places, unit, hrefOf, omitsSilent = false }: ProvincesProps) {
   const { language } = usePageContext();
   const { provinces: messages, states } = seasonMessages[language];
   const named = places.filter(({ nominated }) => nominated > 0);
-  const silent = places.flatMap(({ province, nominated }) => (nominated > 0 ? [] : (province ?? [])));
+  const silent = omitsSilent ? [] : listSilentNames(places);
   const count = named.filter(({ province }) => province !== undefined).length;
   return (
     <>

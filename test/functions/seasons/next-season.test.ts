@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { nextSeasonForm } from "#functions/seasons/suggested-season.rules.ts";
+import { chooseNextSeason, nextSeasonForm } from "#functions/seasons/suggested-season.rules.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { sampleRegistry } from "#test/support/sample-registry.ts";
 
 it.each([
@@ -24,4 +25,31 @@ it.each([
   const previous = { ...sampleRegistry.seasons[0]!, year, opens: `${year}-01-10`, closes };
   const campaign = { id: previous.campaignId, name: `Phong trào ${year}`, from: `${year}-01-01`, until };
   expect(nextSeasonForm(previous, [campaign])).toMatchObject({ campaignUntil: next });
+});
+
+const aSeason = (kind: Season["kind"], year: number, opens: string, closes = opens): Season => ({
+  ...sampleRegistry.seasons[0]!,
+  id: `${kind}-${year}`,
+  name: `${kind} ${year}`,
+  kind,
+  year,
+  opens,
+  closes,
+});
+const january = aSeason("annual", 2026, "2027-01-08");
+const lastJune = aSeason("thematic", 2026, "2026-06-01", "2026-06-30");
+
+it.each<[string, string, Season[], string | undefined]>([
+  ["the first season", "2027-01-08", [], undefined],
+  ["last year's annual season", "2027-01-08", [aSeason("annual", 2026, "2026-10-01"), lastJune], "annual-2026"],
+  ["the first annual season", "2027-01-08", [aSeason("ad-hoc", 2027, "2027-01-04")], undefined],
+  ["a thematic season after January's annual one", "2027-01-08", [january], "thematic"],
+  ["last year's thematic season", "2027-01-08", [january, lastJune], "thematic-2026"],
+  ["new dates once that season's have passed", "2027-07-01", [january, lastJune], "thematic"],
+  ["no season twice", "2027-01-08", [aSeason("thematic", 2027, "2027-06-01"), january, lastJune], "ad-hoc"],
+  ["no next January 91 days ahead", "2027-10-09", [january], "thematic"],
+  ["next January 90 days ahead", "2027-10-10", [january], "annual-2026"],
+])("proposes %s", (_what, today, newestFirst, proposed) => {
+  const { template, kind } = chooseNextSeason(newestFirst, today);
+  expect(template?.id ?? kind).toBe(proposed);
 });
