@@ -7,6 +7,8 @@ export const NameList = ({ children }: { readonly children?: Child }) => <ul cla
 type RowProps = {
   readonly name: string;
   readonly href?: string | undefined;
+  /** For a page that has no way back. */
+  readonly opensNewTab?: true;
   /** The parts of the grey line. Empty ones are left out. */
   readonly facts?: readonly Child[];
   /** Ends the grey line, and so leaves a long name the whole width. */
@@ -16,11 +18,17 @@ type RowProps = {
 };
 
 /** A name above one grey line. */
-export function NameRow({ name, href, facts = [], status, children }: RowProps) {
+export function NameRow({ name, href, opensNewTab, facts = [], status, children }: RowProps) {
   const given = facts.filter(Boolean).map(keepNumbersWhole);
   return (
     <li>
-      {href === undefined ? <strong>{name}</strong> : <a href={href}>{name}</a>}
+      {href === undefined ? (
+        <strong>{name}</strong>
+      ) : (
+        <a href={href} target={opensNewTab && "_blank"}>
+          {name}
+        </a>
+      )}
       {children}
       {(given.length > 0 || status) && (
         <p class="facts">

@@ -12,11 +12,12 @@ export function withCorrectedMeeting(session: Session): Session {
 export const canCorrectMeeting = ({ state }: Pick<Session, "state">): boolean =>
   state !== "announced" && state !== "cancelled";
 
-/** Returns a labelled row for each fact that was entered about a session's meeting. */
+/** Returns a labelled row for each fact that was entered about a session's meeting, as last corrected. */
 export function describeMeeting(
-  { meeting = {}, electorate }: Pick<Session, "meeting" | "electorate">,
+  session: Session,
   language: Language,
 ): { readonly label: string; readonly value: string }[] {
+  const { meeting = {}, electorate } = withCorrectedMeeting(session);
   const messages = meetingMessages[language];
   const names = (ids: readonly string[] = []) =>
     electorate

@@ -4,7 +4,7 @@ import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import type { VoteChoice, BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
-import { listCandidateFacts } from "../../session/view/candidate-facts.rules.ts";
+import { listCandidateFacts, namePlace } from "../../session/view/candidate-facts.rules.ts";
 import { type BallotPaper, concernsOf, votableCandidates } from "../ballot.rules.ts";
 
 export const groupChoices = ["agree", "disagree", "abstain"] as const;
@@ -37,6 +37,7 @@ export const isGrouped = ({ groups }: BallotPaper, candidate: Candidate): boolea
 export const listRoster = (paper: BallotPaper, candidates: readonly Candidate[]) =>
   candidates.map((one) => ({
     ...one,
+    province: namePlace(one),
     about: listCandidateFacts(one).join(", "),
     concerns: [...concernsOf(paper, one)],
   }));
