@@ -51,7 +51,9 @@ export const DraftChange = z
       .min(1)
       .optional()
       .describe(`What the nominee has achieved, in Vietnamese and at most ${maxMeritChars} characters`),
-    dismiss: Id.optional().describe("The `id` of a file in `refused`, which then no longer stops the submission"),
+    dismiss: Id.optional().describe(
+      "The `id` of a file in `refused`, which then no longer stops the submission. If it kept a place among a paper’s pages, the paper goes on without that page",
+    ),
   } satisfies Record<Exclude<TextField, PageOnlyText> | "dismiss", z.ZodType>)
   .refine(
     ({ dismiss, ...texts }) => (Object.keys(texts).length === 0) !== (dismiss === undefined),
@@ -93,7 +95,9 @@ export const DraftResponse = z.object({
   missing: z
     .object({
       fields: z.array(z.string()).describe("Empty texts. Sending `merit` fills `achievements`"),
-      papers: z.array(SlotSchema).describe("Required papers that have no accepted file"),
+      papers: z
+        .array(SlotSchema)
+        .describe("Required papers that have no accepted file, and papers with a gap among their pages"),
     })
     .describe("What must be added before submission"),
   obstacles: z
