@@ -1,10 +1,12 @@
 import type { VerificationCheck } from "#schemas/audit/verification.ts";
+import { isMissingFile } from "#schemas/files/placeholder.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import {
   amendmentHashKey,
   fileHashKey,
   hashNominationRecords,
   openNominationHashKey,
+  removalHashKey,
 } from "#schemas/rules/record-hashes.rules.ts";
 import { withCount } from "#schemas/values/plural.ts";
 import { sum } from "#schemas/values/sum.ts";
@@ -42,7 +44,7 @@ export function checkRecordDigests(
 }
 
 /** Returns the digests that the events hold for each record, oldest first. */
-function listRecordedDigests({ nomination, events }: NominationRecord) {
+function listRecordedDigests({ nomination, events, files }: NominationRecord) {
   const recorded = new Map<string, readonly string[]>();
   for (const { left = {} } of events) {
     for (const [name, digest] of Object.entries(left)) {
@@ -52,6 +54,11 @@ function listRecordedDigests({ nomination, events }: NominationRecord) {
   }
   // The digest of the open nomination no longer applies once it is closed.
   if (nomination.state === "closed") recorded.delete(openNominationHashKey);
+  // A missing file has no digest, but a release before 0.21.0 records one if it removes the place after a rollback.
+  for (const { id } of files.filter(isMissingFile)) {
+    recorded.delete(fileHashKey(id));
+    recorded.delete(removalHashKey(id));
+  }
   return recorded;
 }
 
@@ -76,7 +83,7 @@ function compareDigests(
     ...homes.flatMap((form) => listFormsWithObjection(form, events)).map((form) => hash({ nomination: form })),
     ...files
       .filter(({ id }) => new Set(recorded.get(fileHashKey(id))).size > 1)
-      .flatMap(listArrangements)
+      .flatMap((file) => listArrangements(file, files))
       .map((form) => hash({ files: [form] })),
   ];
   const isIntact = (name: string) =>

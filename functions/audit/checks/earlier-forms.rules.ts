@@ -9,15 +9,16 @@ import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
  * digest is checked against every form that the record may have had. All other fields stay bound to their first digest.
  */
 
-const positions = Array.from({ length: maxFilesPerDocument }, (_, index) => index + 1);
-
 /** Lists a file at every place in its document, turned in every way. */
-export const listArrangements = (file: DossierFile): DossierFile[] =>
-  file.state === "accepted"
-    ? [undefined, ...positions].flatMap((position) =>
-        ([undefined, 90, 180, 270] as const).map((turned) => ({ ...file, position, turned })),
-      )
-    : [];
+export function listArrangements(file: DossierFile, files: readonly DossierFile[]): DossierFile[] {
+  if (file.state !== "accepted") return [];
+  // The upgrade to format 22 can give a paper more places than an upload may, but each of them has a record.
+  const placeCount = Math.max(maxFilesPerDocument, files.filter(({ slot }) => slot === file.slot).length);
+  const positions = Array.from({ length: placeCount }, (_, index) => index + 1);
+  return [undefined, ...positions].flatMap((position) =>
+    ([undefined, 90, 180, 270] as const).map((turned) => ({ ...file, position, turned })),
+  );
+}
 
 /** An objection may be answered after the nomination has ended, which clears `objected`. */
 export const listFormsWithObjection = (nomination: Nomination, events: readonly NominationEvent[]): Nomination[] =>

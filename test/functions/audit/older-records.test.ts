@@ -3,11 +3,13 @@ import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { checkRecordDigests } from "#functions/audit/checks/check-record-digests.rules.ts";
 import { verifyCheckpoints } from "#functions/audit/verify/verify-checkpoints.ts";
 import { legacyOpeningDigest } from "#functions/votes/results/check-ballots.rules.ts";
+import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { hashNominationRecords } from "#schemas/rules/record-hashes.rules.ts";
 import { genesisHash, chainEvents } from "#schemas/values/audit-chain.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { aDraft } from "#test/support/a-nomination.ts";
+import { aGapAfter } from "#test/support/a-gap.ts";
+import { aDraft, anAcceptedFile } from "#test/support/a-nomination.ts";
 import { anId, aSession } from "#test/support/a-session.ts";
 import { stubDeps } from "#test/support/stub-deps.ts";
 
@@ -35,6 +37,38 @@ describe("a closed nomination", () => {
     const forged = { ...ended, achievements: "Khác" };
     expect(check(ended, [recordDigests(ended), recordDigests(ended)]).differences).toEqual([]);
     expect(check(forged, [recordDigests(ended), recordDigests(forged)]).differences).toHaveLength(1);
+  });
+});
+
+describe("a paper that the upgrade to format 22 has listed", () => {
+  const page = anAcceptedFile(ended.id, "minutes");
+  const hashFiles = (...files: DossierFile[]) =>
+    hashNominationRecords({ ...others, nomination: ended, files }, sha256Hex);
+  const findDifferences = (files: DossierFile[], ...left: ReturnType<typeof recordDigests>[]) => {
+    const event = { kind: "closed", at, actor: { kind: "system" }, facts: {} } as const;
+    const chain = { id: ended.id, eventCount: 0, chainHead: genesisHash };
+    const events = chainEvents(
+      chain,
+      left.map((digests) => ({ ...event, left: digests })),
+      sha256Hex,
+    );
+    return checkRecordDigests([{ ...others, nomination: ended, events, files }], [], sha256Hex).differences;
+  };
+
+  it("verifies although an earlier release has hashed a placeholder after a rollback", () => {
+    const gap = aGapAfter(page);
+    const hashedGap = { [`file ${gap.id}`]: genesisHash, [`removal of ${gap.id}`]: genesisHash };
+    expect(findDifferences([page, gap], { ...hashFiles(page), ...hashedGap })).toEqual([]);
+  });
+
+  it("fails if a page was turned into a placeholder", () => {
+    expect(findDifferences([{ ...aGapAfter(page), id: page.id }], hashFiles(page))).toHaveLength(1);
+  });
+
+  it("verifies a page that has left a place beyond the twentieth", () => {
+    const rest = Array.from({ length: 21 }, () => anAcceptedFile(ended.id, "minutes"));
+    const [before, after] = [22, 21].map((position) => ({ ...page, position }));
+    expect(findDifferences([...rest, after], hashFiles(...rest, before), hashFiles(after))).toEqual([]);
   });
 });
 
