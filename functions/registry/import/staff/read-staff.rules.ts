@@ -44,8 +44,6 @@ type RowAlliance = {
   readonly named: string | undefined;
   /** The nearest heading above, unless the row names its own alliance. */
   readonly heading: Heading | undefined;
-  /** The last alliance that the sheet has named. */
-  readonly statedAbove: string | undefined;
   /** The row names no alliance, and may belong to the province above. */
   readonly isUnclear: boolean;
 };
@@ -83,7 +81,7 @@ export function readStaffRows(
 
     const isUnclear = named === undefined && mayContinueProvince(row, statedAbove, byName);
     const alliance = byName.get(allianceKey(named ?? "Việt Nam"));
-    addRow({ alliance, named, heading, statedAbove, isUnclear }, hasPerson, { row, language, reading, report });
+    addRow({ alliance, named, heading, isUnclear }, hasPerson, { row, language, reading, report });
   }
   return reading;
 }
@@ -120,13 +118,10 @@ function addRow(rowAlliance: RowAlliance, hasPerson: boolean, context: RowContex
   addPlacement(alliance, roles, context);
 }
 
-function describeAllianceError(
-  { named, heading, statedAbove, isUnclear }: RowAlliance,
-  { row, language }: RowContext,
-): CellError {
+function describeAllianceError({ named, heading, isUnclear }: RowAlliance, { row, language }: RowContext): CellError {
   const { errors } = staffMessages[language];
   const cell = { cell: row.at("alliance"), found: named ?? "" };
-  if (isUnclear) return { ...cell, right: errors.allianceAbove(statedAbove ?? "") };
+  if (isUnclear) return { ...cell, right: errors.allianceAbove };
   return { ...cell, right: heading ? errors.allianceHeading(heading.row) : errors.alliance };
 }
 

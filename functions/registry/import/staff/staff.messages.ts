@@ -57,8 +57,8 @@ export const staffMessages = defineMessages({
       allianceHeading: (row: number) =>
         `Không có Liên minh nào đang hoạt động mang tên của đề mục ở hàng ${row}. Sửa đề mục đó, hoặc ghi vào ô này tên tỉnh, thành phố hiện nay hay “Liên minh HTX Việt Nam”`,
       nameOnly: "Hàng này chỉ có tên. Nếu là một người, ghi vai trò và thư điện tử; nếu là đề mục, xóa hàng",
-      allianceAbove: (above: string) =>
-        `Ô này trống mà hàng trên ghi “${above}”, nên chưa rõ người này thuộc đâu. Ghi tên tỉnh, hoặc “Liên minh HTX Việt Nam”`,
+      allianceAbove:
+        "Ô này trống mà hàng trên ghi một tỉnh, nên chưa rõ người này thuộc đâu. Ghi tên tỉnh, hoặc “Liên minh HTX Việt Nam”",
       role: `Ghi một hoặc nhiều vai trò sau, cách nhau bằng dấu chấm phẩy: ${roleList}`,
       national: "Vai trò này chỉ có ở Liên minh HTX Việt Nam; sửa vai trò hoặc cột Liên minh",
       provincial: "Chỉ ghi được cho Liên minh tỉnh, thành phố; sửa ô này hoặc cột Liên minh",
@@ -99,8 +99,8 @@ export const staffMessages = defineMessages({
       allianceHeading: (row) =>
         `The heading in row ${row} names no active alliance. Correct it, or enter today’s province or “Liên minh HTX Việt Nam” in this cell`,
       nameOnly: "This row has only a name. For a person, add the role and email; for a heading, delete the row",
-      allianceAbove: (above) =>
-        `This cell is empty below “${above}”, so the alliance is unclear. Enter the province, or “Liên minh HTX Việt Nam”`,
+      allianceAbove:
+        "This cell is empty below a province, so the alliance is unclear. Enter the province, or “Liên minh HTX Việt Nam”",
       role: `Enter one or more of these roles, separated by semicolons: ${roleList}`,
       national: "Only the national alliance has this role; correct the role or the alliance",
       provincial: "This applies only to a provincial alliance; correct this cell or the alliance",
