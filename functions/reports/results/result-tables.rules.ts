@@ -12,6 +12,7 @@ import { buildLaterChangeTables, summariseLaterChanges } from "./later-changes-t
 import { lastDayOfPeriod } from "./period.rules.ts";
 import { resultsMessages } from "./results.messages.ts";
 import {
+  hasGrants,
   totalGranted,
   type GrantCounts,
   sumSeasonGrants,
@@ -26,7 +27,7 @@ import { buildStatisticalSheets } from "./statistical-form.rules.ts";
  */
 export function buildResultTables(results: ResultsReport, language: Language): WordTable[] {
   const messages = resultsMessages[language];
-  const { byAward, bySeason, byKind, byStage, lacking } = messages;
+  const { byAward, bySeason, byKind, byStage, clusters, provinces, lacking } = messages;
   const countColumns = [messages.collectives, messages.individuals, messages.all];
   const total = countCells(results.all);
   return [
@@ -49,12 +50,22 @@ export function buildResultTables(results: ResultsReport, language: Language): W
       ]),
       total: [messages.all, "", ...total],
     },
-    ...(["clusters", "provinces"] as const).map((places) => ({
-      caption: messages[places].title,
-      columns: [messages[places].name, ...countColumns],
-      rows: results[places].map(({ name, ...granted }) => [name ?? messages[places].others, ...countCells(granted)]),
+    {
+      caption: clusters.title,
+      columns: [clusters.name, ...countColumns],
+      rows: toPlaceRows([
+        ...results.clusters,
+        { name: clusters.outside, ...results.outsideClusters },
+        { name: clusters.headOffice, ...results.headOffice },
+      ]),
       total: [messages.all, ...total],
-    })),
+    },
+    {
+      caption: provinces.title,
+      columns: [provinces.name, ...countColumns],
+      rows: toPlaceRows([...results.provinces, { name: provinces.headOffice, ...results.headOffice }]),
+      total: [messages.all, ...total],
+    },
     {
       caption: byKind.title,
       columns: [byKind.kind, messages.count, byKind.share],
@@ -115,6 +126,9 @@ export function buildResultsWorkbook(
     ],
   };
 }
+
+const toPlaceRows = (places: ResultsReport["provinces"]): WordTable["rows"] =>
+  places.filter(hasGrants).map((place) => [place.name, ...countCells(place)]);
 
 const countCells = (granted: GrantCounts): number[] => [
   granted.collectives,

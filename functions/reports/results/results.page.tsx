@@ -6,6 +6,7 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { WordTable } from "#schemas/documents/word-document.ts";
 import type { SheetCell } from "#schemas/documents/workbook.ts";
+import type { AwardsOffice } from "#schemas/law/awards-office.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -18,11 +19,12 @@ import { type ResultsReport, totalGranted } from "./results.rules.ts";
 
 type Props = {
   readonly results: ResultsReport;
+  readonly office: AwardsOffice;
   readonly years: readonly number[];
 };
 
 /** Renders the awards granted in a half-year or year, as totals, tables and report prose. */
-export function ResultsPage({ results, years }: Props) {
+export function ResultsPage({ results, office, years }: Props) {
   const { language } = usePageContext();
   const messages = resultsMessages[language];
   const { period } = results;
@@ -65,7 +67,7 @@ export function ResultsPage({ results, years }: Props) {
       <section aria-labelledby="written-out">
         <h2 id="written-out">{messages.writtenOut}</h2>
         <div class="paper" lang="vi">
-          {formatResultsProse(results).map((sentence) => (
+          {formatResultsProse(results, office).map((sentence) => (
             <p>{sentence}</p>
           ))}
         </div>

@@ -1,6 +1,6 @@
 import { getAward } from "../../catalogue/awards.ts";
 import type { Instant } from "../../primitives.ts";
-import type { Candidate, Session, SessionSummary, Voter } from "../../votes/session.ts";
+import type { Candidate, Session, SessionHead, SessionSummary, Voter } from "../../votes/session.ts";
 
 /** Whether an award has a limited number of places per cluster, as emulation flags do. */
 export const hasLimitedPlaces = ({ award }: Pick<Candidate, "award">): boolean => getAward(award).perCluster;
@@ -129,5 +129,5 @@ export const sessionDisplayState = (
 ): SessionDisplayState => (state === "open" && round === 1 && opensAt > now ? "called" : state);
 
 /** Returns the time of the last event that a session's minutes cover. It is their date. */
-export const sessionEndTime = ({ results, closesAt, chairDecision, chairWait }: Session): Instant =>
+export const sessionEndTime = ({ results, closesAt, chairDecision, chairWait }: SessionHead): Instant =>
   chairDecision?.at ?? chairWait?.lapsed ?? results.at(-1)?.countedAt ?? closesAt;
