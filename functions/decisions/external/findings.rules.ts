@@ -1,6 +1,7 @@
 import type { Decision } from "#schemas/decision.ts";
 import type { CopyFinding } from "#schemas/documents/external-signing.ts";
 import { type SignedCopyFacts, type SigningDays, wasValidDuring } from "#schemas/documents/signed-copy-facts.ts";
+import { getPrintedOffice } from "#schemas/law/awards-office.ts";
 import type { LegalRegister } from "#schemas/law/legal-register.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
@@ -36,7 +37,7 @@ export function listFileFindings(
   return found.flatMap(([kind, isFound]) => (isFound ? { kind } : []));
 }
 
-/** Whether a decision of that day would cite other laws, or pay another prize, than the approved one. */
+/** Whether a decision of that day would cite other laws, pay another prize or name another office than the approved one. */
 export function hasOtherTerms(
   { award, amends, legalTerms }: Decision,
   day: LocalDate,
@@ -44,16 +45,20 @@ export function hasOtherTerms(
   regulations: readonly VoteRegulation[],
 ): boolean {
   if (!legalTerms) return false;
+  // A row that repeats the original office changes no word.
+  const approved = { ...legalTerms, office: getPrintedOffice(legalTerms) };
   // An approval under data format 7 stored the register's statute, even if the desk had entered a later one.
   return [regulations, []].every((entered) => {
     const { unpaidKinds, paysHighestTitleOnly, ...current } = legalTermsOn(award, day, register, entered);
     // An older approval says neither who is unpaid nor that only the highest title is paid.
     const terms = {
       ...current,
+      office: getPrintedOffice(current),
       ...(legalTerms.unpaidKinds && unpaidKinds && { unpaidKinds }),
       ...(legalTerms.paysHighestTitleOnly && { paysHighestTitleOnly }),
     };
     // An amendment prints no prize.
-    return canonicalJson(amends ? { ...legalTerms, bases: terms.bases } : terms) !== canonicalJson(legalTerms);
+    const printed = amends ? { ...approved, bases: terms.bases, office: terms.office } : terms;
+    return canonicalJson(printed) !== canonicalJson(approved);
   });
 }

@@ -18,16 +18,21 @@ export type DatedRow = {
   readonly tag: string | undefined;
 };
 
-type Props = { readonly day: LocalDate; readonly rows: readonly DatedRow[] };
+type Props = {
+  readonly day: LocalDate;
+  readonly rows: readonly DatedRow[];
+  /** What applies while no row is in force. */
+  readonly fallback?: string | undefined;
+};
 
 /** Renders the rows in force, and folds the earlier and later ones. */
-export function DatedRows({ day, rows }: Props) {
+export function DatedRows({ day, rows, fallback }: Props) {
   const messages = lawMessages[usePageContext().language];
   const inForce = rows.filter(({ period }) => isInForce(period, day));
   const others = rows.filter((row) => !inForce.includes(row));
   return (
     <>
-      {inForce.length > 0 ? <RowList rows={inForce} /> : <p>{messages.noneInForce}</p>}
+      {inForce.length > 0 ? <RowList rows={inForce} /> : <p>{fallback ?? messages.noneInForce}</p>}
       {others.length > 0 && (
         <Fold title={messages.otherRows(others.length)}>
           <RowList rows={others} />

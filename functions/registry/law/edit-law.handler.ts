@@ -1,5 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
-import { withErrors } from "#functions/platform/forms/form.rules.ts";
+import { toFormInput, withErrors } from "#functions/platform/forms/form.rules.ts";
 import { notRecorded } from "#functions/platform/forms/late-answer.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -13,10 +13,11 @@ import type { LegalRow } from "#schemas/law/legal-register.ts";
 import { Id, type Language } from "#schemas/primitives.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { deadlineKind } from "./deadlines/deadlines.rules.ts";
 import { serveDeadline } from "./deadlines/serve-deadline.ts";
 import { EditLawPage } from "./edit-law.page.tsx";
-import { legalRowForm } from "./law-form.rules.ts";
+import { legalRowForm, proposeNewRow } from "./law-form.rules.ts";
 import { lawMessages } from "./law.messages.ts";
 import { type LegalEditResult, legalRowKinds, planLegalEdit, savedPath, summariseLegalRow } from "./law.rules.ts";
 
@@ -60,7 +61,7 @@ async function serveLegalRow(deps: LawDeps, request: LawRequest): Promise<Reply>
 
   const isNew = !edit.isRemoved && Id.safeParse(edit.id).success;
   if (!edit.stored && !isNew) throw new NotFound("The URL names no legal row");
-  if (method === "GET") return showRow(request, edit);
+  if (method === "GET") return showRow(deps, request, edit);
   return saveRow(deps, request, edit);
 }
 
@@ -78,9 +79,11 @@ async function loadRowEdit({ random, registry }: LawDeps, { params }: LawRequest
   return { kind, id, stored, isRemoved, register, nextChangeNumber: changes.length + 1 };
 }
 
-function showRow({ pageContext }: LawRequest, { kind, id, stored }: RowEdit): Promise<Reply> {
+function showRow({ clock }: LawDeps, { pageContext }: LawRequest, edit: RowEdit): Promise<Reply> {
+  const { kind, id, stored, register } = edit;
   const { initial } = legalRowForm(pageContext.language, kind, stored);
-  return htmlReply(pageContext, EditLawPage, { kind, id, isNew: !stored, form: initial });
+  const input = stored ? initial.input : toFormInput(proposeNewRow(kind, register, toLocalDate(clock.now())));
+  return htmlReply(pageContext, EditLawPage, { kind, id, isNew: !stored, form: { ...initial, input } });
 }
 
 async function removeRow(deps: LawDeps, { seat }: LawRequest, { stored, nextChangeNumber }: RowEdit): Promise<Reply> {

@@ -90,12 +90,17 @@ function RowLink({ row }: { readonly row: LegalRow }) {
 
 function KindSection({ day, register, kind }: Props & { readonly kind: LegalRowKind }) {
   const { language } = usePageContext();
-  const { title, add } = lawMessages[language].kinds[kind];
+  const messages = lawMessages[language];
+  const { title, add } = messages.kinds[kind];
   const rows = selectLegalRows(register, kind).toSorted((a, b) => (b.from ?? "").localeCompare(a.from ?? ""));
   return (
     <section class="card listing" aria-labelledby={kind}>
       <h2 id={kind}>{title}</h2>
-      <DatedRows day={day} rows={rows.map((row) => toDatedRow(row, register, language))} />
+      <DatedRows
+        day={day}
+        rows={rows.map((row) => toDatedRow(row, register, language))}
+        fallback={kind === "office" ? messages.noOffice : undefined}
+      />
       <p class="action">
         <a href={routes.registryLawRow(kind, "new")}>{add}</a>
       </p>

@@ -83,7 +83,7 @@ async function showStartPage(
     registry.listLegalChanges(),
     showsSetup ? loadOfficerUnits(registry, day) : undefined,
   ]);
-  const facts = { ...calendar, ...ofYear, day, seats, alliances };
+  const facts = { ...calendar, ...ofYear, day, seats, alliances, legalRegister: buildLegalRegister(legalChanges) };
 
   const { ownAlliance } = pageContext;
   const province = showsSetup && ownAlliance ? await loadProvinceSetup(deps, ownAlliance.province) : undefined;
@@ -99,7 +99,6 @@ async function showStartPage(
       ...facts,
       ownProvince: ownAlliance?.province,
       regulations,
-      legalRegister: buildLegalRegister(legalChanges),
       proposalCount: proposals.length,
     },
     selectedYear: requestedYear === undefined ? undefined : buildClustersView(facts),

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { proceduralLegalBases } from "#functions/nominations/letters/bases.rules.ts";
 import type { BlocRanking } from "#functions/submissions/draw/printed-order.rules.ts";
 import { longLine } from "#schemas/documents/document.ts";
+import { originalOffice } from "#schemas/law/awards-office.ts";
 import { aSubmissionDocument } from "#test/support/a-submission.ts";
 
 const citation = {
@@ -35,14 +36,15 @@ it("cites the submission that it supplements", () => {
 });
 
 it("is cited by a decision before the desk, whose line is unchanged without it", () => {
-  expect(proceduralLegalBases(undefined)).toEqual(["Theo đề nghị của Trưởng Ban Tổ chức cán bộ"]);
-  expect(proceduralLegalBases(undefined, [citation])).toEqual([
+  expect(proceduralLegalBases(originalOffice, undefined)).toEqual(["Theo đề nghị của Trưởng Ban Tổ chức cán bộ"]);
+  expect(proceduralLegalBases(originalOffice, undefined, [citation])).toEqual([
     `Theo đề nghị của ${citation.issuer} tại Tờ trình số 07/TTr-LMHTX ngày 05 tháng 02 năm 2026 và của Trưởng Ban Tổ chức cán bộ`,
   ]);
 });
 
 it("fits into a decision that cites every province", () => {
   const lines = proceduralLegalBases(
+    originalOffice,
     undefined,
     Array.from({ length: 63 }, () => citation),
   );

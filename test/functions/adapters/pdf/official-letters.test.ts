@@ -148,6 +148,15 @@ describe("the return notice", () => {
     expect([notice.code, notice.signature.title, notice.signature.name]).toEqual([code, title, ""]);
   });
 
+  it.each<[StageName, string]>([
+    ["appraisal", "VĂN PHÒNG"],
+    ["dispatch", "VĂN PHÒNG"],
+    ["province-review", "NGƯỜI THẨM ĐỊNH"],
+  ])("for stage %s is signed as %s once another office is named", (stage, title) => {
+    const office = { name: "Văn phòng", head: "Chánh Văn phòng", code: "VP" };
+    expect(sampleReturnNotice(stage, { office }).signature.title).toBe(title);
+  });
+
   it.each([
     ["its stored deadline", { due: "2022-10-19T16:59:59.999Z" }],
     [

@@ -3,6 +3,7 @@ import { buildReturnNotice } from "#functions/nominations/letters/return-notice.
 import { buildSubmissionLetter } from "#functions/nominations/letters/submission-letter.rules.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import { LetterDocument } from "#schemas/documents/letter-document.ts";
+import { originalOffice } from "#schemas/law/awards-office.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import { aDraft } from "#test/support/a-nomination.ts";
 
@@ -116,6 +117,7 @@ export const returnNoticeInput = (stage: StageName): Parameters<typeof buildRetu
     owner: sampleCooperative,
     returned,
     reviewer: "Y Minh",
+    office: originalOffice,
     alliance,
     cluster: "Cụm thi đua 5 tỉnh Tây Nguyên",
     revision: { openedAt: "2022-10-05T03:00:01.000Z", due: "2022-10-19T16:59:59.999Z" },
