@@ -10,7 +10,7 @@ export const BundlePart = z.object({
   number: PositiveInt,
   /** How many times the bundle had been packed again. Absent for its first packing. */
   repacking: PositiveInt.optional(),
-  /** The votes that had no signed minutes when this part was packed. */
+  /** The votes that had no signed minutes, or only some of their pages, when this part was packed. */
   unsignedSessionIds: z.array(Id).optional(),
   key: z.string(),
   versionId: z.string(),

@@ -39,7 +39,7 @@ export const officerRoutes = async (overrides: Partial<Nomination> = {}) => {
       form,
       query = "",
       file = "",
-    }: { by?: Viewer; form?: Record<string, string>; query?: string; file?: string } = {},
+    }: { by?: Viewer; form?: Record<string, string> | [string, string][]; query?: string; file?: string } = {},
   ) =>
     parsePage(
       await routes[route](

@@ -9,8 +9,8 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { parseSubmissionFileName } from "../dispatch/submission-files.rules.ts";
 import { loadReadableNomination } from "../dossier/find-nomination.ts";
 import { findAddendumFile } from "../questions/council-requests.rules.ts";
-import { currentFiles } from "./file-order.rules.ts";
 import { asRequested, nameForDownload } from "./files.rules.ts";
+import { listPagesForReaders } from "./pages/list.rules.ts";
 import { redirectToSubmissionFile, redirectToSubmittedFile } from "./redirect-to-submitted-file.ts";
 
 const dependencies = [
@@ -22,8 +22,8 @@ const dependencies = [
 ];
 
 /**
- * Redirects a viewer who may read a nomination to the exact object version of a file that passed its check. Only its
- * authors open a file that is neither submitted nor in the dossier now.
+ * Redirects a viewer who may read a nomination to the exact object version of a file that passed its check. Others
+ * than its authors open only submitted files, or the whole papers of a dossier that was never submitted.
  */
 export async function openFile(
   deps: DepsFrom<typeof dependencies>,
@@ -47,7 +47,9 @@ export async function openFile(
   }
 
   const isAuthor = (findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination)) !== undefined;
-  if (!isAuthor && !currentFiles(files).includes(file))
+  const isShownInDraft =
+    nomination.dossierVersion === 0 && listPagesForReaders(allFiles, undefined).some(({ id }) => id === file.id);
+  if (!isAuthor && !isShownInDraft)
     throw new NotFound(`The requested file is in no version of nomination ${nomination.id}`);
   return fileReply(file, await deps.files.createViewUrl(nameForDownload(file, reference)));
 }

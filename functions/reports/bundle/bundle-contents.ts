@@ -1,4 +1,4 @@
-import { currentFiles, filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
+import { filesOfVersion } from "#functions/nominations/documents/file-order.rules.ts";
 import { hashDossier } from "#functions/nominations/submit/dossier-version.rules.ts";
 import { Altered } from "#functions/platform/pure/errors.ts";
 import { fileNameForType, toFileSlug } from "#functions/platform/pure/files/file-name.ts";
@@ -6,6 +6,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { loadDrawnContent } from "#functions/submissions/draw/load-drawn-content.ts";
 import { arrangeAsPrinted } from "#functions/submissions/draw/printed-order.rules.ts";
 import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minutes.ts";
+import { arrangeSignedMinutes } from "#functions/votes/minutes/signed-minutes.rules.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { ProvinceSubmission, SubmissionEntry, SubmissionFile } from "#schemas/submissions/province-submission.ts";
@@ -85,8 +86,12 @@ async function loadMinutes(deps: ContentDeps, id: string): Promise<BundleFile[]>
 
   const body = session?.allianceId === undefined ? "bo-phieu" : toFileSlug(session.bodyName).slice(0, 50);
   const path = `bien-ban/bien-ban-${isMeeting ? "hop-khoi" : body}-${id}`;
-  const pages = currentFiles(await deps.sessions.listMeetingFiles(id));
-  if (!session || pages.length > 0) return pages.map((file, index) => stored(deps, `${path}-${index + 1}`, file));
+  const { pages, note } = arrangeSignedMinutes(await deps.sessions.listMeetingFiles(id));
+  if (!session || pages.length > 0) {
+    const signed = pages.map(({ number, file }) => stored(deps, `${path}-${number}`, file));
+    if (!note) return signed;
+    return [...signed, { name: `${path}-${note.ending}`, read: () => Promise.resolve(Buffer.from(note.text)) }];
+  }
 
   const facts = { leaderId: session.leader?.organisationId, voted: new Set<string>() };
   const read = () => drawSessionMinutes(deps, session, () => Promise.resolve(facts));

@@ -1,5 +1,5 @@
-import { currentFiles } from "#functions/nominations/documents/file-order.rules.ts";
 import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minutes.ts";
+import { arrangeSignedMinutes } from "#functions/votes/minutes/signed-minutes.rules.ts";
 import { describeResult, finalResults, resultAward } from "#functions/votes/results/results.rules.ts";
 import { loadSessionCluster } from "#functions/votes/session/find-session.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
@@ -66,12 +66,23 @@ type Vote = { readonly id: Id; readonly day: LocalDate; readonly title: string; 
 
 async function exportMinutes(deps: ExportDeps, season: Season, { id, day, title, session }: Vote) {
   const path = `${season.year}/bien-ban/${toName(day, title)}-${id}`;
-  const papers = currentFiles(await deps.sessions.listMeetingFiles(id)).map((file, index) =>
-    toPaper(`${messages.papers.minutes} ${index + 1}`, `${path}-${index + 1}`, file),
+  const { pages, note } = arrangeSignedMinutes(await deps.sessions.listMeetingFiles(id));
+  const papers = pages.map(({ number, file }) =>
+    toPaper(`${messages.papers.minutes} ${number}`, `${path}-${number}`, file),
   );
   const text = `${formatShortDate(day)} · ${title}`;
   const line = { section: "votes", key: `${day} ${id}`, text, links: papers } as const;
+  if (papers.length > 0 && note) {
+    const noted = { title: note.text, path: `${path}-${note.ending}` };
+    return [
+      ...buildPaperEntries(id, papers),
+      buildGeneratedFile(noted.path, note.text),
+      buildRow("files", { id, ...noted, sha256: null }),
+      ...buildSeasonLine(season, { ...line, links: [...papers, noted] }),
+    ];
+  }
   if (papers.length > 0) return [...buildPaperEntries(id, papers), ...buildSeasonLine(season, line)];
+
   // If a result does not list who took part, only the ballot table knows.
   if (!session?.results[0]?.tookPart)
     return buildSeasonLine(season, { ...line, text: `${text} (${messages.noMinutes})` });

@@ -1,3 +1,8 @@
+import {
+  findUnfinishedPaper,
+  pagesOf,
+  type UnfinishedPaper,
+} from "#functions/nominations/documents/pages/list.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -40,13 +45,23 @@ export const listBallots = (rankings: readonly BlocRanking[]): Ballots =>
     .filter(([id]) => parseIdKind(id) === "session")
     .map(([sessionId, bloc]) => ({ sessionId, bloc }));
 
-/** Loads the ballots of a submission whose signed minutes are not uploaded. A meeting always has them. */
+export type UnsignedBallot = Ballots[number] & {
+  /** Set if only some pages of its signed minutes are there. */
+  readonly unfinished?: UnfinishedPaper;
+};
+
+/** Loads the ballots of a submission whose signed minutes are not uploaded, or lack pages. A meeting has them whole. */
 export async function loadUnsignedBallots(
   { sessions }: Pick<Deps, "sessions">,
   { ballots = [] }: Pick<ProvinceSubmission, "ballots">,
-): Promise<Ballots> {
-  const minutes = await Promise.all(ballots.map(({ sessionId }) => sessions.findSignedMinutes(sessionId)));
-  return ballots.filter((_, index) => minutes[index]?.pages === 0);
+): Promise<UnsignedBallot[]> {
+  const minutes = await Promise.all(ballots.map(({ sessionId }) => sessions.listMeetingFiles(sessionId)));
+  return ballots.flatMap((ballot, index) => {
+    const files = minutes[index] ?? [];
+    if (pagesOf(files, "minutes").length === 0) return [ballot];
+    const unfinished = findUnfinishedPaper(files, "minutes");
+    return unfinished ? [{ ...ballot, unfinished }] : [];
+  });
 }
 
 async function loadVote({ registry, sessions }: RankingDeps, { year }: Pick<Season, "year">, id: Id) {

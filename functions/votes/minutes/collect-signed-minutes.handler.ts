@@ -17,6 +17,7 @@ import { loadManagedSession } from "../session/find-session.ts";
 import { SignedMinutesPage } from "./signed-minutes.page.tsx";
 
 const dependencies = [
+  providers.clock,
   providers.files,
   providers.publicUrl,
   providers.registry,
@@ -26,7 +27,7 @@ const dependencies = [
 
 /**
  * Shows an announced session's signed minutes to those who run it, with the form that uploads them. Opens a page
- * (`?file=`) or edits them (`remove`, `finish`).
+ * (`?file=`) or edits them (`remove`, `restore`).
  */
 export async function collectSignedMinutes(
   deps: DepsFrom<typeof dependencies>,
@@ -63,7 +64,7 @@ export async function collectSignedMinutes(
 async function editMinutes(deps: DepsFrom<typeof dependencies>, id: Id, form: URLSearchParams): Promise<boolean> {
   let isRecorded = false;
   await changeSignedMinutes(deps, id, (files) => {
-    const edit = parseBasicEdit(form, files);
+    const edit = parseBasicEdit(form, files, deps.clock.now());
     isRecorded = edit !== undefined || repeatsFileEdit(form, files);
     return edit?.changed ?? [];
   });

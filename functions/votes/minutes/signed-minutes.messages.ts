@@ -10,7 +10,7 @@ export const signedMinutesMessages = defineMessages({
     signed: "Biên bản đã ký",
     hint: "Gửi bản quét hoặc ảnh chụp từng trang.",
     upload: "Gửi biên bản",
-    remove: "Bỏ",
+    lacks: (missing: string) => `Biên bản đã ký ${missing}.`,
   },
   en: {
     title: "Sign and upload the minutes",
@@ -20,6 +20,6 @@ export const signedMinutesMessages = defineMessages({
     signed: "Signed minutes",
     hint: "Upload a scan, or a photo of each page.",
     upload: "Upload the minutes",
-    remove: "Remove",
+    lacks: (missing) => `The signed minutes are ${missing}.`,
   },
 });

@@ -170,7 +170,10 @@ describe("a paper that may not be reused", () => {
   it("is not one that replaced the offered paper", async () => {
     const { ask, change, findOffer, letter, listOwn } = await setUp();
     const form = await findOffer("submission-letter");
-    await change(lenderId, {}, [{ ...letter[0]!, removed: true }, anAcceptedFile(lenderId, "submission-letter")]);
+    await change(lenderId, {}, [
+      { ...letter[0]!, removed: true },
+      { ...anAcceptedFile(lenderId, "submission-letter"), sha256: "9".repeat(64) },
+    ]);
     expect((await ask("files", { form })).location).toBe(refusal);
     expect(await listOwn()).toEqual([]);
     expect((await ask("files", { query: "said=notReused" })).text).toContain("không có tệp nào được thêm");
