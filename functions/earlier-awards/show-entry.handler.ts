@@ -12,6 +12,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { findCorrectionPath } from "./correction/enter-correction.ts";
 import { loadFormerNames } from "./correction/former-names.ts";
 import { loadLinkedCorrections } from "./correction/linked-corrections.ts";
+import { findMissedCorrection } from "./correction/missed-correction.ts";
 import { findLastConfirmedLine } from "./correction/recorded-line.ts";
 import { listEntryActions } from "./earlier-award.rules.ts";
 import { reasonForm } from "./entry-form.rules.ts";
@@ -54,6 +55,7 @@ export async function showEntry(
     lines: lastLine === undefined ? await loadPaperLines(deps, judge, scope, entry) : [],
     lastLine,
     linked: actions.length > 0 ? await loadLinkedCorrections(deps, entry) : undefined,
+    presentPaper: entry.state === "waiting" ? (await findMissedCorrection(deps, entry))?.paper : undefined,
     mayOpenList: findAllianceManagerSeat(viewer, scope.allianceId) !== undefined,
     hasMoreToConfirm: entry.state === "waiting" && query.get("said") === "more",
     form: reasonForm(pageContext.language).blank(),

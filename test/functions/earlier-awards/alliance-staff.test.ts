@@ -29,14 +29,24 @@ function findWork(changes: Partial<EarlierAward>) {
   return earlierAwardWork({ entry, unit, allianceId: unit.id }, at)[0]!;
 }
 
-it("asks the alliance's other reviewer to confirm a colleague's line on a recorded paper", () => {
-  const work = findWork({});
+it.each<[string, Partial<EarlierAward>]>([
+  ["a colleague's line on a recorded paper", {}],
+  ["an outside company's commendation", { nomineeKind: "collective", nominee: "Công ty An Phát" }],
+  [
+    "the commendation of another province's alliance",
+    { nomineeKind: "collective", nominee: "Liên minh HTX tỉnh Gia Lai" },
+  ],
+])("asks the alliance's other reviewer to confirm %s", (_, changes) => {
+  const work = findWork(changes);
   expect(work.responsible).toEqual([{ role: "reviewer", organisationId: unit.id }]);
   expect([secondReviewer, signedInAs("lan")].map((viewer) => work.mayAct?.(viewer))).toEqual([true, false]);
 });
 
 it.each<[string, Partial<EarlierAward>]>([
   ["the alliance's own award", { nomineeKind: "collective", nominee: unit.name }],
+  ["its own award under another wording", { nomineeKind: "collective", nominee: "Liên minh Hợp tác xã tỉnh Kon Tum" }],
+  ["a grantor's award to its office", { nomineeKind: "collective", nominee: "Văn phòng", award: "MERIT_PROVINCE" }],
+  ["a collective's declaration", { nomineeKind: "collective", nominee: "Văn phòng", source: undefined }],
   ["a colleague's declaration", { source: undefined }],
 ])("leaves %s to the desk", (_, changes) => {
   const work = findWork(changes);

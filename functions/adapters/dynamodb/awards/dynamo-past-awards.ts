@@ -2,7 +2,7 @@ import * as z from "zod";
 import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
-import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
+import { toHistoryLines } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { Organisation, PastAward } from "#schemas/registry/registry.ts";
 import { parseCitation } from "#schemas/rules/award-standing.rules.ts";
@@ -55,10 +55,7 @@ export function createPastAwardMethods(
   return {
     listPastAwards: async (organisationId) => {
       const rows = await listAwardHistory(table, organisationId);
-      return rows.flatMap((row) => {
-        if (row.state === undefined) return [row];
-        return row.state === "confirmed" && !row.isInRegistryFile ? [toPastAward(row)] : [];
-      });
+      return rows.flatMap((row) => (row.state === undefined ? [row] : toHistoryLines(row)));
     },
     listUncountedEntries: async (organisationId) =>
       (await listAwardHistory(table, organisationId)).flatMap((row) =>

@@ -1,0 +1,35 @@
+import { withRequestCache } from "#functions/platform/request-cache.ts";
+import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
+import { countItems } from "#test/support/read-meter.ts";
+import { createProvinceWorld } from "./province-world.ts";
+
+/** Files a decision on so many outsiders, and counts the items that the presses read which confirm them all. */
+export async function confirmOutsiders(count: number): Promise<number> {
+  let itemCount = 0;
+  const meter: DatabaseInterceptor = (database) => async (operation, input) => {
+    const answer = await database(operation, input);
+    itemCount += countItems(Buffer.from(JSON.stringify(answer.body)));
+    return answer;
+  };
+  const { deps, fileList, findEntryId, answer } = await createProvinceWorld(meter);
+
+  try {
+    const lines = Array.from(
+      { length: count },
+      (_, index) => `Lê Ánh; Cá nhân ngoài danh bạ; Trưởng thôn ${index + 1}`,
+    );
+    const id = await findEntryId(await fileList(lines, "614"), 0);
+    const press = () => withRequestCache(() => answer("desk", id, "confirm", { together: "yes" }));
+
+    const before = itemCount;
+    let reply = await press();
+    while (reply.headers?.["location"]?.includes("said=more")) reply = await press();
+    const items = itemCount - before;
+
+    const awards = await deps.registry.listPastAwards("lm-kon-tum");
+    if (awards.length !== count) throw new Error(`${awards.length} of ${count} outsiders were confirmed`);
+    return items;
+  } finally {
+    await deps.close();
+  }
+}
