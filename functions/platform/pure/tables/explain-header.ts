@@ -1,7 +1,8 @@
 import type { Table } from "#schemas/documents/table.ts";
 import { hasLostAccents } from "#schemas/values/damaged-text.ts";
 import { cellText, columnName, findCellProblem } from "./cells.ts";
-import type { Header, HeaderSpec } from "./find-header.ts";
+import type { Header } from "./find-header.ts";
+import type { HeaderSpec } from "./match-headings.ts";
 
 type HeaderRefusal =
   /** `row` is the one that comes nearest to a header. */

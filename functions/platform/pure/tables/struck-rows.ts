@@ -9,13 +9,12 @@ export function dropStruckRows(
   rows: readonly ResolvedRow[],
   nameIndexes: readonly number[],
 ): { readonly body: ResolvedRow[]; readonly notes: TableNote[] } {
-  // A remark in brackets, such as "(đã rút)", replaces no name.
-  const isDropped = ({ cells, struck }: TableRow): boolean =>
-    nameIndexes.some((at) => isFilled(struck?.[at]) && !/\p{L}/u.test(cellText(cells[at]).replace(/\(.*\)/su, "")));
-  const dropped = rows.filter(isDropped).map(({ number, cells, struck }) => ({
-    at: String(number),
-    text: nameIndexes.map((at) => cellText(struck?.[at] ?? cells[at])).join(" "),
-  }));
+  const dropped = rows
+    .filter((row) => hasStruckName(row, nameIndexes))
+    .map(({ number, cells, struck }) => ({
+      at: String(number),
+      text: nameIndexes.map((at) => cellText(struck?.[at] ?? cells[at])).join(" "),
+    }));
   const numbers = new Set(dropped.map(({ at }) => Number(at)));
   const cells = table.rows
     .filter(({ number, hidden, struck }) => struck && !hidden && !numbers.has(number))
@@ -33,3 +32,7 @@ export function dropStruckRows(
     ],
   };
 }
+
+/** A remark in brackets, such as "(đã rút)", replaces no name. */
+export const hasStruckName = ({ cells, struck }: TableRow, nameIndexes: readonly number[]): boolean =>
+  nameIndexes.some((at) => isFilled(struck?.[at]) && !/\p{L}/u.test(cellText(cells[at]).replace(/\(.*\)/su, "")));

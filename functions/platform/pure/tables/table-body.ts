@@ -2,10 +2,11 @@ import type { Table, TableNote } from "#schemas/documents/table.ts";
 import { cellText, isFilled } from "./cells.ts";
 import type { TableLayout } from "./columns.ts";
 import { findRecords, type RowShape } from "./data-rows.ts";
-import { type Header, isSerialLabel } from "./find-header.ts";
+import type { Header } from "./find-header.ts";
+import { isSerialLabel } from "./match-headings.ts";
 import { type ResolvedRow, resolveMergedRows } from "./merged-rows.ts";
 import type { ProblemCell } from "./problem-cells.ts";
-import { findRepeatedHeaders } from "./repeated-headers.ts";
+import { findRepeatedHeaders, findTableAbove } from "./repeated-headers.ts";
 import { dropStruckRows } from "./struck-rows.ts";
 
 export type BodyRow = { readonly row: ResolvedRow; readonly shape: RowShape; readonly isRecord: boolean };
@@ -49,7 +50,7 @@ export function readBody<Column extends string>(table: Table, layout: TableLayou
     rows: described.map(({ row, shape }, index) => ({ row, shape, isRecord: isRecord[index] === true })),
     records: body.filter((_, index) => isRecord[index]),
     struckNotes,
-    repeatedHeaderProblems: repeated.problems,
+    repeatedHeaderProblems: [...findTableAbove(table, layout), ...repeated.problems],
   };
 }
 

@@ -1,5 +1,6 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { peopleTable } from "#functions/nominations/people-list/people-sheet.rules.ts";
+import { readRowsByHeader } from "#functions/platform/pure/tables/rows-by-header.ts";
 import { parseScaleSheet, scaleTable } from "#functions/registry/clusters/scale/scale-sheet.rules.ts";
 import { cooperativesTable } from "#functions/registry/import/cooperatives-table.rules.ts";
 import { readSheetRows } from "#functions/registry/import/read-sheet.rules.ts";
@@ -158,4 +159,14 @@ describe("a list of cooperatives", () => {
     ]);
     expect(isRegistrationNumber("5.90123E09")).toBe(false);
   });
+});
+
+it("prepares the headings of a kind of table once, however many rows look like a header", () => {
+  const aliases = vi.fn(() => [heads[0]!]);
+  const name = Object.defineProperty({ title: "Tên người" }, "aliases", { get: aliases });
+  const spec = { ...peopleTable, headings: { ...peopleTable.headings, [peopleTable.key]: name } };
+  const rows = Array.from({ length: 20 }, (_, index) => ({ number: index + 1, cells: heads }));
+
+  readRowsByHeader({ rows, merges: [], hiddenColumns: [], delimited: true }, spec);
+  expect(aliases).toHaveBeenCalledOnce();
 });
