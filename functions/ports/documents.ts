@@ -33,10 +33,12 @@ export type TableSearch = {
   readonly maxRows: number;
   /** Also returns `sheets`, for a kind of table that may continue on other sheets. */
   readonly readsAllSheets?: boolean;
+  /** Also returns the comments on cells, as `readsAllSheets` does. */
+  readonly readsComments?: boolean;
 };
 
 /** The table of an uploaded file, with the names of the sheets that were not read. */
-export type UploadedTable = Table & {
+export type UploadedTable = NamedTable & {
   readonly outcome: "read";
   readonly hiddenSheets: readonly string[];
   readonly otherSheets: readonly string[];

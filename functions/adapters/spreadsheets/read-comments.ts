@@ -1,9 +1,14 @@
 import { posix } from "node:path";
-import type { CellComment } from "#schemas/documents/table.ts";
+import { type CellComment, maxCellChars } from "#schemas/documents/table.ts";
+import { InvalidFile } from "../inspection/invalid-file.ts";
 import type { ZipEntry } from "../inspection/zip-entries.ts";
-import { streamXml } from "./stream-xml.ts";
-import type { TableBudget } from "./table-limits.ts";
-import { createRunCollector, joinRuns } from "./text-runs.ts";
+import { parseAddress } from "./read-sheet.ts";
+import { copyCellText, streamXml } from "./stream-xml.ts";
+import { LongCell, type TableBudget } from "./table-limits.ts";
+import { createRunCollector, joinRuns, type RichText } from "./text-runs.ts";
+
+/** Each may be searched for every name of a list. */
+const maxComments = 5_000;
 
 /** Reads the comments on a sheet's cells. Excel stores a copy of each threaded comment among them. */
 export async function readComments(
@@ -20,20 +25,40 @@ export async function readComments(
     },
   });
 
+  const authors: string[] = [];
   const comments: CellComment[] = [];
   const runs = createRunCollector(budget);
-  let row = 0;
+  let address: ReturnType<typeof parseAddress>;
+  let author = "";
   await streamXml(part, budget, {
     open: (name, attribute) => {
-      if (name === "comment") row = Number(/\d+/u.exec(attribute("ref") ?? "")?.[0]);
+      if (name !== "comment") return;
+      address = parseAddress(attribute("ref"));
+      author = authors[Number(attribute("authorId"))] ?? "";
     },
     close: (name, text, parent) => {
       runs.close(name, text, parent);
-      if (name !== "comment") return;
-      budget.zip.spend();
-      const taken = runs.take();
-      comments.push({ row, text: typeof taken === "string" ? taken : joinRuns(taken) });
+      if (name === "author") {
+        budget.spendText(text);
+        authors.push(copyCellText(text));
+      }
+      if (name === "comment") comments.push(buildComment(address, runs.take(), author));
+      if (Math.max(authors.length, comments.length) > maxComments)
+        throw new InvalidFile("decompression-bomb", "comments");
     },
   });
   return comments;
+}
+
+/** The copy of a threaded comment begins with a long notice in the language of Excel, and then with a label. */
+const threadNotice = /^\[[^\]]*\].*?linkid=870924\s*[^\n:]*:/su;
+
+/** Leaves out what Excel writes before the words of a comment: its author's name, or that notice. */
+function buildComment(address: ReturnType<typeof parseAddress>, runs: RichText, author: string): CellComment {
+  if (!address) throw new InvalidFile("damaged", "comment");
+  const written = typeof runs === "string" ? runs : joinRuns(runs);
+  if (written.length > maxCellChars) throw new LongCell(address.row);
+
+  const text = written.startsWith(`${author}:`) ? written.slice(author.length + 1) : written.replace(threadNotice, "");
+  return { ...address, text: text.trim() };
 }

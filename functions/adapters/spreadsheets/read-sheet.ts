@@ -191,7 +191,7 @@ function parseValue(type: string, value: string, { uses1904Dates }: WorkbookCont
 }
 
 /** Parses an address such as `B7` into a zero-based column and a row number. */
-function parseAddress(address = "") {
+export function parseAddress(address = "") {
   const [, letters, digits] = /^([A-Z]{1,3})(\d{1,7})$/u.exec(address) ?? [];
   if (letters === undefined) return undefined;
   const column = letters.split("").reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);

@@ -2,7 +2,7 @@ import type { SpreadsheetReader, TableSearch } from "#functions/ports/documents.
 import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readCsv } from "./read-csv.ts";
 import { readWorkbook } from "./read-workbook.ts";
-import { createTableBudget, maxTableRows } from "./table-limits.ts";
+import { createTableBudget, LongCell, maxTableRows } from "./table-limits.ts";
 
 /** The OLE signature of pre-2007 and encrypted spreadsheets. */
 const oleSignature = Buffer.from("d0cf11e0a1b11ae1", "hex");
@@ -22,8 +22,9 @@ export const readSpreadsheet: SpreadsheetReader = async (file, search = anyTable
   try {
     if (bytes.toString("latin1", 0, 2) === "PK") return await readWorkbook(bytes, search, budget);
     const table = readCsv(bytes, search, budget);
-    return "outcome" in table ? table : { outcome: "read", ...table, hiddenSheets: [], otherSheets: [] };
+    return "outcome" in table ? table : { outcome: "read", ...table, name: "", hiddenSheets: [], otherSheets: [] };
   } catch (error) {
+    if (error instanceof LongCell) return { outcome: "long-cell", row: error.row };
     if (!(error instanceof InvalidFile)) throw error;
     if (error.reason === "encrypted") return { outcome: "password" };
     if (error.reason === "interrupted") return { outcome: "interrupted" };

@@ -21,7 +21,7 @@ const styleCost = 16;
  */
 export async function readWorkbook(
   bytes: Buffer,
-  { score, helpSheets, readsAllSheets = false }: TableSearch,
+  { score, helpSheets, readsAllSheets = false, readsComments = false }: TableSearch,
   budget: TableBudget,
 ): Promise<UploadedTable | UnreadableFile> {
   const entries = readZipEntries(bytes, budget.zip);
@@ -49,7 +49,8 @@ export async function readWorkbook(
   const otherSheets: string[] = [];
   for (const sheet of candidates)
     if (sheet !== best.sheet && (await hasCells(sheet.entry, budget))) otherSheets.push(sheet.name);
-  return { outcome: "read", ...best.table, hiddenSheets, otherSheets };
+  const comments = readsComments ? await readComments(best.sheet.entry, findPart, budget) : [];
+  return { outcome: "read", ...best.table, name: best.sheet.name, comments, hiddenSheets, otherSheets };
 }
 
 /** Returns the visible sheets, the active one first. A help sheet is left out unless it is the first visible one. */

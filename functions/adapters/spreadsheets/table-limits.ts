@@ -1,4 +1,4 @@
-import type { TableRow } from "#schemas/documents/table.ts";
+import { maxCellChars, type TableRow } from "#schemas/documents/table.ts";
 import { createInspectionBudget, defaultInspectionLimits } from "../inspection/inspection-budget.ts";
 import { InvalidFile } from "../inspection/invalid-file.ts";
 
@@ -8,6 +8,20 @@ export const maxTableRows = 62_000;
 /** Cells, shared strings, styles and ranges held in memory. Gaps within a row count too. */
 const maxItems = 2_000_000;
 const maxCharacters = 30_000_000;
+
+/** Thrown for a cell or comment that no spreadsheet program writes, and that would take seconds to read as a name. */
+export class LongCell extends Error {
+  override readonly name = "LongCell";
+  readonly row: number;
+
+  constructor(row: number) {
+    super(`Row ${row} has a text of more than ${maxCellChars} characters`);
+    this.row = row;
+  }
+}
+
+const hasLongCell = ({ cells, struck = {} }: TableRow): boolean =>
+  [...cells, ...Object.values(struck)].some((cell) => typeof cell === "string" && cell.length > maxCellChars);
 
 /** Tracks what one uploaded table costs. Throws `InvalidFile` as soon as a limit is exceeded. */
 export type TableBudget = ReturnType<typeof createTableBudget>;
@@ -32,6 +46,7 @@ export function createTableBudget(maxVisibleRows: number) {
     let visible = 0;
     const add = (row: TableRow): void => {
       zip.spend(row.cells.length);
+      if (hasLongCell(row)) throw new LongCell(row.number);
       if (!row.hidden) visible += 1;
       if (rows.push(row) > maxTableRows || visible > maxVisibleRows)
         throw new InvalidFile("decompression-bomb", "rows");

@@ -1,7 +1,7 @@
 import { findCellProblem } from "#functions/platform/pure/tables/cells.ts";
 import type { Remark } from "#schemas/earlier-awards/award-list.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
-import { hintsAtRefusal } from "./refusal-words.rules.ts";
+import { hintsAtRefusal, type SheetKind } from "./refusal-words.rules.ts";
 
 /*
  * An office has endless ways to note that a row is no award. So these patterns list what is known to be harmless, and
@@ -57,10 +57,13 @@ const harmlessHeading = phrases(
 const placeName =
   /(?<=(?:[Tt]ỉnh|[Tt]hành phố|TP\.?|[Hh]uyện|[Xx]ã|[Pp]hường))(?: \p{Lu}[\p{Ll}'’]*(?!\p{L})){1,3}|(?<=^LIÊN MINH (?:HTX|HỢP TÁC XÃ) (?:TỈNH|THÀNH PHỐ|TP\.?))(?: \p{Lu}+){1,3}$|^[\p{L} ]{1,20}(?=, ngày)/gu;
 
+const proposalWords = /đề nghị|dự kiến|trình|chờ ký|tặng|đồng ý|nhất trí/giu;
+
 /** Reads a heading, a title or a tab's name. */
-export function readHeading(text: string): Remark {
-  const isHarmless = consistsOf(harmlessHeading, text.normalize("NFC").replaceAll(placeName, ""));
-  return { text, isHeading: true, isDoubtful: !isHarmless || hintsAtRefusal(text) };
+export function readHeading(text: string, kind: SheetKind): Remark {
+  const words = text.normalize("NFC").replaceAll(placeName, "");
+  const isHarmless = consistsOf(harmlessHeading, kind === "proposal" ? words.replaceAll(proposalWords, "") : words);
+  return { text, isHeading: true, isDoubtful: !isHarmless || hintsAtRefusal(text, kind) };
 }
 
 export const meritHeading = /\b(?:thanh tich|noi dung|ly do|trich yeu)\b/u;
@@ -72,18 +75,18 @@ const factHeading =
 const verdictHeading = /\b(?:ket qua|dat|duyet|duoc khen)\b/u;
 const negativeHeading = /\b(?:khong|chua)\b/u;
 
-type UnreadCell = { readonly heading: string; readonly text: string };
+export type UnreadCell = { readonly heading: string; readonly text: string };
 
 /** Reads a row's cells in the columns that are not part of an award. */
-export function readRemarkCells(cells: readonly UnreadCell[], source: keyof typeof harmlessRemarkIn): Remark[] {
+export function readRemarkCells(cells: readonly UnreadCell[], kind: SheetKind): Remark[] {
   return cells.flatMap(({ heading, text }) => {
     const column = normaliseForSearch(heading);
     const isFact = !remarkHeading.test(column) && (meritHeading.test(column) || factHeading.test(column));
-    if ((isFact && !hintsAtRefusal(text)) || /^[\s.…_–-]*$/u.test(text)) return [];
+    if ((isFact && !hintsAtRefusal(text, kind)) || /^[\s.…_–-]*$/u.test(text)) return [];
 
     const labelled = heading === "" ? text : `${heading}: ${text}`;
     // Under "Đạt", a 0 means no.
-    const isHarmless = /\p{L}/u.test(text) && consistsOf(harmlessRemarkIn[source], labelled);
+    const isHarmless = /\p{L}/u.test(text) && consistsOf(harmlessRemarkIn[kind], labelled);
     return { text: labelled, isHeading: false, isDoubtful: !isHarmless };
   });
 }
@@ -95,8 +98,8 @@ export function isVerdictColumn(heading: string): boolean {
 }
 
 /** Finds a remark that was typed into a cell of the award itself, as in `Giám đốc (đã rút)`. */
-export const findStrayRemarks = (texts: readonly string[]): Remark[] =>
-  texts.filter(hintsAtRefusal).map((text) => ({ text, isHeading: false, isDoubtful: true }));
+export const findStrayRemarks = (texts: readonly string[], kind: SheetKind): Remark[] =>
+  texts.filter((text) => hintsAtRefusal(text, kind)).map((text) => ({ text, isHeading: false, isDoubtful: true }));
 
 /** Finds a mark beside a row's number, such as `3*`, and what a post has in brackets. */
 export function findMarks(serial: string, position: string): Remark[] {
@@ -113,7 +116,7 @@ export const putDoubtsFirst = (remarks: readonly Remark[]): Remark[] =>
 const maxStoredChars = 200;
 
 /** Joins a row's remarks for its readers, the doubtful ones first. */
-export function joinRemarks(remarks: readonly Remark[]): string {
+export function joinRemarks(remarks: readonly Remark[], maxChars = maxStoredChars): string {
   const joined = [...new Set(putDoubtsFirst(remarks).map(({ text }) => text))].join(" · ");
-  return joined.length > maxStoredChars ? `${joined.slice(0, maxStoredChars).toWellFormed()}…` : joined;
+  return joined.length > maxChars ? `${joined.slice(0, maxChars).toWellFormed()}…` : joined;
 }

@@ -105,9 +105,22 @@ describe("an uploaded spreadsheet", () => {
 
   it.each([
     ["elements nested 70 deep", "<a>".repeat(70) + "</a>".repeat(70)],
+    ["a tag of 1,001 attributes", `<row ${Array.from({ length: 1_001 }, (_, index) => `a${index}=""`).join(" ")}/>`],
     ["a cell that is longer than Excel allows", `<row><c t="str"><v>${"a".repeat(300_000)}</v></c></row>`],
   ])("counts as damaged with %s", async (_what, xml) => {
     expect(await read(sheet(xml))).toBe("damaged");
+  });
+
+  it.each([
+    ["a CSV file", (text: string) => strToU8(`a;b\n${text};${text}`)],
+    [
+      "a workbook, in several runs",
+      (text: string) =>
+        sheet(`<row r="2"><c t="inlineStr"><is><r><t>${text.slice(1)}</t></r><r><t>a</t></r></is></c></row>`),
+    ],
+  ])("may have cells of 32,767 characters in %s, and names the row of a longer one", async (_what, makeFile) => {
+    expect(await readSpreadsheet(makeFile("a".repeat(32_767)))).toMatchObject({ outcome: "read" });
+    expect(await readSpreadsheet(makeFile("a".repeat(32_768)))).toEqual({ outcome: "long-cell", row: 2 });
   });
 
   it.each([
