@@ -15,6 +15,7 @@ import type { ProvinceSubmission } from "#schemas/submissions/province-submissio
 import {
   type AnsweredLine,
   citeAnswer,
+  getPresentNominee,
   lineAwardState,
   type LineAwardState,
   mapAnsweredLines,
@@ -39,10 +40,7 @@ export function RecordedAnswers({ submission, answers, units, voidedIds, mayOpen
   const messages = answerMessages[language];
   const isProposal = submission.kind === "proposal";
 
-  const label = ({ entry, name }: AnsweredLine) => {
-    const { nominee, isOutsider } = submission.entries[entry] ?? {};
-    return labelLine(name, nominee, isOutsider ? [] : units);
-  };
+  const label = (line: AnsweredLine) => labelAnsweredLine(submission, line, units);
   const describe = (line: AnsweredLine) => {
     const state = lineAwardState(line, voidedIds);
     if (state === "voided") return `${label(line)}: ${voidedGrantMessages[language].label}`;
@@ -144,6 +142,12 @@ export function RecordedAnswers({ submission, answers, units, voidedIds, mayOpen
         })}
     </section>
   );
+}
+
+/** Names a line as it stands. An outsider is only filed under the alliance, which is not her employer. */
+export function labelAnsweredLine({ entries }: ProvinceSubmission, line: AnsweredLine, units: Props["units"]): string {
+  const entry = entries[line.entry];
+  return labelLine(line.name, entry && getPresentNominee(entry, line), entry?.isOutsider ? [] : units);
 }
 
 function LeftDossiersNotice({ names }: { readonly names: readonly string[] }) {

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { buildAchievementReport } from "#functions/nominations/letters/achievement-report.rules.ts";
 import { answerForm } from "#functions/submissions/answers/answer-form.rules.ts";
+import { buildResultTable } from "#functions/votes/bloc-meeting/to-sign/minuted-entries.rules.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { aNominationAtDispatch, aProvincialSeason } from "#test/support/a-provincial-season.ts";
@@ -20,6 +21,14 @@ it.each([
     day: "2022-10-10",
   });
   expect(parts.map(({ heading }) => heading)).toContainEqual(expect.stringContaining(`thang điểm của ${group}`));
+});
+
+it.each([
+  ["tỉnh Kon Tum", "Cờ thi đua của UBND tỉnh"],
+  ["thành phố Cần Thơ", "Cờ thi đua của UBND thành phố"],
+])("proposes an award in the minutes of a bloc of %s as %s", (locality, proposal) => {
+  const entry = { nominationId: "n-1", name: "HTX Pô Kô", award: "FLAG_PROVINCE", rank: 1, isEntered: true } as const;
+  expect(buildResultTable([entry], [], `Liên minh HTX ${locality}`).rows[0]?.at(-1)).toBe(proposal);
 });
 
 const nominee = { kind: "collective", organisationId: "htx-po-ko" };
