@@ -1,3 +1,5 @@
+import { Line } from "#schemas/primitives.ts";
+
 /** A register lists awards that were granted. A list is still a proposal, and may say so. */
 export type SheetKind = "proposal" | "register";
 
@@ -8,6 +10,6 @@ const refusal =
 const onlyProposed = /(?<!\p{L})(?:(?:đang|mới|đã) (?:đề nghị|trình)|^(?:đề nghị|dự kiến)|chờ ký)(?!\p{L})/iu;
 
 export function hintsAtRefusal(text: string, kind: SheetKind): boolean {
-  const composed = text.normalize("NFC");
-  return refusal.test(composed) || (kind === "register" && onlyProposed.test(composed));
+  const line = Line.parse(text);
+  return refusal.test(line) || (kind === "register" && onlyProposed.test(line));
 }

@@ -1,5 +1,6 @@
 import { findCellProblem } from "#functions/platform/pure/tables/cells.ts";
 import type { Remark } from "#schemas/earlier-awards/award-list.ts";
+import { Line } from "#schemas/primitives.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { hintsAtRefusal, type SheetKind } from "./refusal-words.rules.ts";
 
@@ -61,7 +62,7 @@ const proposalWords = /đề nghị|dự kiến|trình|chờ ký|tặng|đồng 
 
 /** Reads a heading, a title or a tab's name. */
 export function readHeading(text: string, kind: SheetKind): Remark {
-  const words = text.normalize("NFC").replaceAll(placeName, "");
+  const words = Line.parse(text).replaceAll(placeName, "");
   const isHarmless = consistsOf(harmlessHeading, kind === "proposal" ? words.replaceAll(proposalWords, "") : words);
   return { text, isHeading: true, isDoubtful: !isHarmless || hintsAtRefusal(text, kind) };
 }

@@ -3,6 +3,7 @@ import { type Header, isHiddenColumn } from "#functions/platform/pure/tables/fin
 import { isSerialLabel } from "#functions/platform/pure/tables/match-headings.ts";
 import { hasStruckName } from "#functions/platform/pure/tables/struck-rows.ts";
 import type { CellComment, NamedTable, TableCell, TableRow } from "#schemas/documents/table.ts";
+import { Line } from "#schemas/primitives.ts";
 import { convertLegacyFont } from "#schemas/values/legacy-fonts.ts";
 import { toSearchWords } from "#schemas/values/normalise-text.ts";
 import { joinNameLines, namesCollective, readTitledName, splitPersonCell } from "./person-cell.rules.ts";
@@ -105,14 +106,14 @@ function createAttachedCellLister(table: NamedTable, header: SheetHeader) {
   ];
 }
 
-const footnoteStart = /^(?:(?:ghi chú|lưu ý|chú ý|chú thích)(?!\p{L})|\(?\*)/iu;
+const footnoteStart = /^(?:(?:ghi ch[uú]|l[uư]u [yý]|ch[uú] [yý]|ch[uú] th[ií]ch)(?!\p{L})|\(?\*)/iu;
 const listMarker = /^(?:[-–+•]|\(?\d{1,2}[.)]\s)/u;
 const sectionNumber = /^(?:[IVX]+|[A-E])[.) ]/u;
 
 function readFootnotes(rows: readonly TableRow[], names: Names, kind: SheetKind): Footnote[] {
   const footnotes: Footnote[] = [];
   for (const { number, cells } of rows) {
-    const texts = cells.filter(isFilled).map((cell) => convertLegacyFont(cellText(cell)).normalize("NFC"));
+    const texts = cells.filter(isFilled).map((cell) => Line.parse(cellText(cell)));
     const text = texts.join(" ");
     const last = footnotes.at(-1);
     const continuesLast = last?.row === number - 1 && (listMarker.test(text) || last.text.endsWith(":"));
