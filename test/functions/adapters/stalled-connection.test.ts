@@ -13,6 +13,9 @@ import { timeStampRules } from "#schemas/catalogue/documents/time-stamp-rules.ts
 import { aCertificate, certificatesToPem, privateKeyToPem } from "#test/support/a-certificate.ts";
 import { fakeTimestampResponder, timestampCertificates } from "#test/support/a-time-authority.ts";
 
+const secret = "whsec_dGjhu60=";
+const message = { id: "call-1", at: "2022-10-10T03:00:00.000Z", body: "{}" };
+
 /**
  * Starts an HTTPS server that offers HTTP/2, and answers no request on its first connection. Such a request times out
  * as soon as it arrives.
@@ -56,9 +59,15 @@ it("gets a timestamp although the connection of the first try has stalled", asyn
 });
 
 it("delivers a webhook although the connection of the last call has stalled", async () => {
-  const hook = { url: await startStallingServer(() => new Uint8Array()), secret: "whsec_dGjhu60=" };
-  const message = { id: "call-1", at: "2022-10-10T03:00:00.000Z", body: "{}" };
+  const hook = { url: await startStallingServer(() => new Uint8Array()), secret };
 
   expect(await sendWebhook(hook, message)).toBe("no answer");
   expect(await sendWebhook(hook, message)).toBeUndefined();
+});
+
+it("gives a webhook's network error by its code", async () => {
+  const url = await startStallingServer(() => new Uint8Array());
+  const misnamed = { url: url.replace("localhost", "127.0.0.1"), secret };
+
+  expect(await sendWebhook(misnamed, message)).toBe("ERR_TLS_CERT_ALTNAME_INVALID");
 });
