@@ -32,7 +32,9 @@ const spell = (places: Readonly<StoredPaper["places"]>) =>
 
 const read = ({ places }: StoredPaper) => spell(places);
 
-const bringBack = (paper: StoredPaper, name: string) => paper.post(new URLSearchParams({ restore: paper.idOf(name) }));
+function bringBackOld(paper: StoredPaper) {
+  paper.post(new URLSearchParams({ restore: paper.idOf("old0") }));
+}
 
 function dropGaps(paper: StoredPaper) {
   const placeholders = paper.places.filter(({ state }) => state === "refused");
@@ -87,15 +89,16 @@ describe("a gap", () => {
     expect([read(paper), paper.refusals]).toEqual(["a0 b1 b2", []]);
   });
 
-  it.each<[string, (paper: StoredPaper) => void]>([
-    ["has been filled", (paper) => paper.upload(fill("b1", 2, 1, 3), fill("b2", 2, 2, 3))],
+  it.each<[string, Upload[] | ((paper: StoredPaper) => void)]>([
+    ["has been filled", [fill("b1", 2, 1, 3), fill("b2", 2, 2, 3)]],
     ["was called not needed", dropGaps],
-    ["left when the old list came back", (paper) => bringBack(paper, "old0")],
-    ["left with a new replacement", (paper) => paper.upload(choose(3, "b0 b1", all)[0]!)],
+    ["left when the old list came back", bringBackOld],
+    ["left with a new replacement", choose(3, "b0 b1", all).slice(0, 1)],
   ])("refuses its pages with one notice once it %s", (_, act) => {
     const paper = withOld();
     paper.upload(choose(2, "a0 a1 a2", all)[0]!);
-    act(paper);
+    if (Array.isArray(act)) paper.upload(...act);
+    else act(paper);
     const before = read(paper);
     paper.upload(fill("c1", 2, 1, 3), fill("c2", 2, 2, 3));
     expect([read(paper), paper.refusals]).toEqual([before, ["c1 page-taken"]]);
@@ -138,13 +141,14 @@ describe("a gap", () => {
 
 describe("a gap that was called not needed", () => {
   const listDropped = ({ files }: StoredPaper) => listWaysBack(files, "minutes").filter(({ asideAt }) => !asideAt);
-  const reopen = (paper: StoredPaper) =>
+  const reopen = (paper: StoredPaper) => {
     paper.post(new URLSearchParams({ restore: listDropped(paper)[0]!.places[0]!.id }));
+  };
 
   it("comes back in its place, also for a refused file, and as often as she changes her mind", () => {
     const paper = withOld();
     paper.upload(...choose(2, "a0 a1! a2"));
-    for (const _ of [1, 2]) {
+    for (let round = 0; round < 2; round += 1) {
       dropGaps(paper);
       expect([read(paper), paper.refusals]).toEqual(["old0 old1 a0 a2", []]);
       reopen(paper);
@@ -194,7 +198,7 @@ describe("a replacement of the whole", () => {
     const before = hash();
     paper.upload(choose(2, "a0 a1", all)[0]!);
     const replaced = hash();
-    bringBack(paper, "old0");
+    bringBackOld(paper);
     expect(replaced).toMatchObject(before);
     expect([read(paper), hash()]).toEqual(["old0 old1", replaced]);
   });
