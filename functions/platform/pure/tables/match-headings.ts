@@ -48,19 +48,25 @@ export const isSerialLabel = (label: string): boolean =>
   label.length < maxHeadingChars && /^(?:so)?(?:s?tt|thutu)$/u.test(headingKey(label));
 
 // A kind of table has up to a thousand headings, and any row may be tried as its header. So their keys are kept.
-const matchers = new WeakMap<HeaderSpec<string>, Matcher<string>>();
+const knownHeadings = new WeakMap<HeaderSpec<string>, ReadonlyMap<string, Match<string>>>();
 const keySets = new WeakMap<readonly string[], ReadonlySet<string>>();
 
 /** Returns the function that tells which column a heading names. */
-export const getMatcher = <Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> =>
-  matchers.getOrInsertComputed(spec, createMatcher) as Matcher<Column>;
+export function getMatcher<Column extends string>(spec: HeaderSpec<Column>): Matcher<Column> {
+  const known = knownHeadings.getOrInsertComputed(spec, mapHeadings);
+  return (text) => {
+    const found = text === "" || text.length > maxHeadingChars ? undefined : known.get(headingKey(text));
+    const column = spec.columns.find((one) => one === found?.column);
+    return found && column !== undefined ? { column, role: found.role } : undefined;
+  };
+}
 
-function createMatcher(spec: HeaderSpec<string>): Matcher<string> {
+function mapHeadings(spec: HeaderSpec<string>): ReadonlyMap<string, Match<string>> {
   const known = new Map<string, Match<string>>();
   for (const role of roles.toReversed())
     for (const column of spec.columns)
       for (const text of [spec.headings[column]?.[role] ?? []].flat()) known.set(headingKey(text), { column, role });
-  return (text) => (text === "" || text.length > maxHeadingChars ? undefined : known.get(headingKey(text)));
+  return known;
 }
 
 /** Returns the indexes of the labels that are one of these headings. */
