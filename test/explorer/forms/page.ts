@@ -108,7 +108,7 @@ export const readForms = (page: Page, scope = page.main): Form[] =>
       url,
       route: isUpload ? "upload" : routeOf(url.pathname, "POST"),
       // A file's id derives from the bucket's random version id.
-      key: identity.join(" ").replaceAll(/\bf-\w{16}\b/g, `file ${position}`),
+      key: identity.join(" ").replaceAll(/\b[fg]-\w{16}\b/g, `file ${position}`),
       isUpload,
       isMultipart: element.getAttribute("enctype") === "multipart/form-data",
       controls,

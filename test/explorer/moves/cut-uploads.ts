@@ -1,7 +1,9 @@
 import { hash } from "node:crypto";
+import { generatedFileName } from "#functions/nominations/letters/report-documents.rules.ts";
+import { generatedSlots } from "#schemas/catalogue/documents/slots.ts";
 import { subChooser } from "../chooser.ts";
 import { fillForm } from "../forms/fill.ts";
-import { type Form, type Page, readForms } from "../forms/page.ts";
+import { type Form, type Page, readForms, textOf } from "../forms/page.ts";
 import type { Browser } from "../world/browser.ts";
 import type { Play } from "./play.ts";
 import { noteUpload } from "./uploads.ts";
@@ -10,12 +12,20 @@ const findKey = ({ controls }: Form) => controls.find(({ name }) => name === "ke
 
 const isGap = (form: Form) => findKey(form).includes("/of/");
 
+const isReplacement = (form: Form) => findKey(form).endsWith("/replace/all");
+
+const hasGap = ({ main }: Page) => main.querySelector("[data-unfinished]") !== null;
+
 /** Lists the files that the page shows as parts of their papers. */
-const listPages = ({ main }: Page) =>
-  main
-    .querySelectorAll(".file-what > a")
-    .filter((link) => !link.closest("[data-unfinished]"))
-    .map(({ textContent }) => textContent);
+const listPages = ({ main }: Page) => main.querySelectorAll(".file-what > a").map(({ textContent }) => textContent);
+
+const listValues = ({ controls }: Form, field: string) => controls.find(({ name }) => name === field)?.values ?? [];
+
+/** Finds the form that brings back a list or a gap, and that an earlier view of the page did not have. */
+function findNewWayBack(page: Page, earlier: Page): Form | undefined {
+  const known = readForms(earlier).flatMap((form) => listValues(form, "restore"));
+  return readForms(page).find((form) => listValues(form, "restore").some((id) => !known.includes(id)));
+}
 
 /** Lists the forms on which the script lets somebody choose three files. Few replace a paper, so those come alone. */
 function listBatchForms(page: Page): Form[] {
@@ -24,76 +34,147 @@ function listBatchForms(page: Page): Form[] {
     .filter((form) => Number(form.getAttribute("data-max-files")) > 3)
     .map((form) => form.querySelector("[name=key]")?.getAttribute("value"));
   const forms = readForms(page).filter((form) => form.isUpload && keys.includes(findKey(form)) && !isGap(form));
-  const replacing = forms.filter((form) => findKey(form).endsWith("/replace/all"));
+  const replacing = forms.filter(isReplacement);
   return replacing.length > 0 ? replacing : forms;
 }
 
+const batchSize = 3;
+
+/** What somebody does with the uploads of one page. */
+function createUploader({ world, chooser }: Play, browser: Browser, { path, route }: Page) {
+  const fill = (form: Form, label: number | string) => {
+    const filling = { world, browser, form, chooser: subChooser(chooser, `cut upload ${label}`), isDutiful: true };
+    return fillForm(filling, { number: 0, wrong: [], fields: {} });
+  };
+  return {
+    /** Returns the file's name. The same label gives the same file, and the script would add `ending` to its key. */
+    send: async (form: Form, label: number | string, ending = "") => {
+      const { body, description } = await fill(form, label);
+      body.set("key", findKey(form) + ending);
+      const status = await browser.upload(form.url, body);
+      world.tell(`send file ${label} of a cut upload by ${description} → ${status}`);
+      if (status < 400) noteUpload(world, browser, path, body);
+      return (body.get("file") as File).name;
+    },
+    press: async ({ url, controls, buttons }: Form) => {
+      const fields = controls.flatMap(({ name, values }) => values.map((value) => [name, value]));
+      world.tell(`press "${buttons[0]?.text}" → ${await browser.upload(url, new URLSearchParams(fields))}`);
+    },
+    reopen: async () => {
+      await world.finishScans();
+      return browser.open(path);
+    },
+    fail: (problem: string) => {
+      world.fail("uploads are whole", route, `${path} ${problem}`);
+    },
+  };
+}
+
+type Cut = ReturnType<typeof createUploader> & {
+  /** The page before and after the cut. */
+  readonly before: Page;
+  readonly after: Page;
+  /** The names of the files that arrived. */
+  readonly arrived: readonly string[];
+  readonly keyEnding: (index: number) => string;
+};
+
 /**
- * May choose three files as the page's script would, and lose the line before the last. The page must then keep its old
- * pages and offer the gap, and `tryToClose` must achieve nothing. The version is then filled, accepted or dropped.
- * Returns whether it cut.
+ * May choose three files as the page's script would, and lose the line before the last. The page must then show the
+ * files that arrived and their gap, and `tryToClose` must achieve nothing. One of the page's controls then ends the
+ * gap. Returns whether it cut.
  */
 export async function cutUpload(play: Play, browser: Browser, page: Page, tryToClose?: () => Promise<void>) {
-  const { world } = play;
   const chooser = subChooser(play.chooser, "cut upload");
   const form = chooser.pick("form", listBatchForms(page), ({ key }) => key);
   if (!form || !chooser.chance("cut", 0.25)) return false;
 
+  const uploader = createUploader(play, browser, page);
+  const before = await uploader.reopen();
+  if (hasGap(before)) return false;
+
   const batch = `f-${hash("sha256", findKey(form)).slice(0, 16)}`;
-  const ending = (index: number) => `/${index}/of/3/${batch}`;
-  const fill = async (target: Form, index: number) => {
-    const filling = { world, browser, form: target, chooser: subChooser(chooser, index), isDutiful: true };
-    return fillForm(filling, { number: 0, wrong: [], fields: {} });
-  };
-  const send = async (target: Form, index: number, { body, description }: Awaited<ReturnType<typeof fill>>) => {
-    if (!isGap(target)) body.set("key", findKey(target) + ending(index));
-    const status = await browser.upload(target.url, body);
-    world.tell(`send file ${index + 1} of 3 by ${description} → ${status}`);
-    if (status < 400) noteUpload(world, browser, page.path, body);
-  };
-  const reopen = async () => {
-    await world.finishScans();
-    return browser.open(page.path);
-  };
-  const fail = (problem: string) => {
-    world.fail("uploads are whole", page.route, `${page.path} ${problem}`);
-  };
+  const keyEnding = (index: number) => `/${index}/of/${batchSize}/${batch}`;
+  const arrived: string[] = [];
+  for (const index of chooser.chance("two arrive", 0.5) ? [0, 1] : [0])
+    arrived.push(await uploader.send(form, index, keyEnding(index)));
 
-  const opened = await reopen();
-  if (opened.main.querySelector("[data-unfinished]")) return false;
-  const before = listPages(opened);
-  const arrived = chooser.integer("arrived", 1, 2);
-  const first = await fill(form, 0);
-  await send(form, 0, first);
-  if (arrived > 1) await send(form, 1, await fill(form, 1));
-
-  const cut = await reopen();
-  if (!cut.main.querySelector("[data-unfinished]")?.textContent.includes(`Mới nhận ${arrived} trong 3 tệp`))
-    fail(`does not count the files that are missing after ${arrived} of 3`);
-  if (listPages(cut).join() !== before.join()) fail("changed its pages in a cut upload");
+  const cut = { ...uploader, before, after: await uploader.reopen(), arrived, keyEnding };
+  checkCut(cut, isReplacement(form));
   await tryToClose?.();
 
-  const way = chooser.pick("end", ["fill", "accept", "drop"] as const);
-  if (way === "fill") {
-    for (let index = arrived; index < 3; index += 1) {
-      const gap = readForms(await reopen()).find((one) => findKey(one).endsWith(ending(index)));
-      if (gap) await send(gap, index, await fill(gap, index));
-      else fail(`has no form for file ${index + 1} of 3`);
-    }
-  } else await end(play, browser, cut, way === "drop");
+  const ending = chooser.pick("end", listEndings(cut), ({ name }) => name)!;
+  const expected = await ending(cut);
   // The first file comes again, as a stalled attempt does.
-  if (way !== "drop") await send(form, 0, first);
+  await uploader.send(form, 0, keyEnding(0));
 
-  const after = await reopen();
-  if (after.main.querySelector("[data-unfinished]")) fail("stays unfinished");
-  if (way === "drop" && listPages(after).join() !== before.join()) fail("changed its pages for a dropped version");
+  const ended = await uploader.reopen();
+  if (hasGap(ended)) uploader.fail(`keeps its gap after ${ending.name}`);
+  if (listPages(ended).join() !== expected.join())
+    uploader.fail(`shows ${listPages(ended).join()} instead of ${expected.join()} after ${ending.name}`);
   return true;
 }
 
-async function end({ world }: Play, browser: Browser, { main, url }: Page, isDropped: boolean) {
-  const form = main.querySelector("[data-unfinished] > form");
-  const fields = form?.querySelectorAll("input").map(({ attributes }) => [attributes["name"]!, attributes["value"]!]);
-  const body = new URLSearchParams([...(fields ?? []), ...(isDropped ? [["keep", "old"]] : [])]);
-  const status = await browser.upload(new URL(form?.getAttribute("action") ?? "", url), body);
-  world.tell(`${isDropped ? "drop" : "accept"} the unfinished version → ${status}`);
+function checkCut({ before, after, arrived, fail }: Cut, replacesPaper: boolean) {
+  const pages = listPages(after);
+  if (!hasGap(after)) fail(`shows no gap after ${arrived.length} of ${batchSize} files`);
+  if (!pages.join().includes(arrived.join())) fail("does not show the files that arrived, in their order");
+
+  // A generated document gives way to any upload.
+  const lost = listPages(before).filter((name) => !pages.includes(name) && !isGenerated(name));
+  const earlierLists = after.main.querySelectorAll(".way-back").map(textOf).join();
+  if (!lost.every((name) => replacesPaper && earlierLists.includes(name))) fail(`has lost ${lost.join()} for good`);
+}
+
+const isGenerated = (name: string) => generatedSlots.some((slot) => generatedFileName(slot) === name);
+
+/** Ends a gap, and returns the pages that must then be shown. */
+type Ending = (cut: Cut) => Promise<readonly string[]>;
+
+const listEndings = ({ before, after }: Cut): Ending[] => [
+  fillGap,
+  dropGap,
+  fillDroppedGap,
+  ...(findNewWayBack(after, before) ? [bringBack, replaceWhole] : []),
+];
+
+async function fillGap({ after, arrived, keyEnding, send, reopen, fail }: Cut) {
+  const added: string[] = [];
+  for (let index = arrived.length; index < batchSize; index += 1) {
+    const gap = readForms(await reopen()).find((form) => findKey(form).endsWith(keyEnding(index)));
+    if (gap) added.push(await send(gap, index));
+    else fail(`has no form for file ${index + 1} of ${batchSize}`);
+  }
+  return listPages(after).flatMap((name) => (name === arrived.at(-1) ? [name, ...added] : name));
+}
+
+async function dropGap({ after, press, fail }: Cut) {
+  const gap = after.main.querySelector("[data-unfinished]") ?? after.main;
+  const form = readForms(after, gap).find((one) => listValues(one, "remove").length > 0);
+  if (form) await press(form);
+  else fail("has no button that drops its gap");
+  return listPages(after);
+}
+
+async function fillDroppedGap(cut: Cut) {
+  await dropGap(cut);
+  const wayBack = findNewWayBack(await cut.reopen(), cut.after);
+  if (wayBack) await cut.press(wayBack);
+  else cut.fail("cannot take back a dropped gap");
+  return fillGap(cut);
+}
+
+async function bringBack({ before, after, press }: Cut) {
+  await press(findNewWayBack(after, before)!);
+  return listPages(before);
+}
+
+async function replaceWhole({ after, arrived, send, fail }: Cut) {
+  const form = readForms(after).find(isReplacement);
+  if (!form) fail("cannot replace a paper that has a gap");
+  const added = form ? [await send(form, "whole")] : [];
+  return listPages(after).flatMap((name) => {
+    if (name === arrived[0]) return added;
+    return arrived.includes(name) ? [] : name;
+  });
 }

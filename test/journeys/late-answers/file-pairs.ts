@@ -4,40 +4,77 @@ import { accepted } from "#test/rehearsal/cases.ts";
 import { aSealPicture } from "#test/support/a-picture.ts";
 import { anId } from "#test/support/a-session.ts";
 import { createDraftNomination } from "../support/create-nomination.ts";
-import { opposite, type Pair, type Stage } from "./play-pair.ts";
+import { opposite, type Pair, readValue, type Stage } from "./play-pair.ts";
 
 type Page = { readonly as: string; readonly path: string };
 
-/** Uploads the first of two photos of minutes, and never the second. Returns the forms that accept and drop it. */
-async function cutUpload({ host, url }: Stage, { as, path }: Page) {
+/** Returns the steps of somebody who sends photos of minutes. */
+async function openMinutes({ host, url }: Stage, { as, path }: Page) {
   const browser = await signedInBrowser(url, as);
-  const form = (await browser.open(path)).forms.find(({ fields }) => fields.get("key")?.includes("/minutes/"))!;
-  form.fields.set("key", `${form.fields.get("key")}/0/of/2/${anId("f", 1)}`);
-  accepted(await browser.upload(form, { fileName: "trang-1.png", mediaType: "image/png", bytes: aSealPicture(210) }));
-  await host.settled();
+  let photoCount = 0;
 
-  const finish = (await browser.open(path)).forms.flatMap(({ fields }) => fields.getAll("finish"))[0]!;
-  return { accepting: { finish }, dropping: { finish, keep: "old" } };
+  /** Sends a photo through the form whose key has `part`. The script would add `ending`. */
+  const sendPhoto = async (part: string, { ending = "", query = "" } = {}) => {
+    const form = (await browser.open(path + query)).forms.find(({ fields }) => fields.get("key")?.includes(part))!;
+    form.fields.set("key", `${form.fields.get("key")}${ending}`);
+    photoCount += 1;
+    const bytes = aSealPicture(210 + photoCount);
+    accepted(await browser.upload(form, { fileName: `trang-${photoCount}.png`, mediaType: "image/png", bytes }));
+    await host.settled();
+  };
+  const readGap = async () => {
+    const { forms } = await browser.open(path);
+    return { remove: forms.map(({ fields }) => fields.getAll("remove")).find(([id]) => id?.startsWith("g-"))! };
+  };
+  return { sendPhoto, readGap, open: () => browser.open(path) };
+}
+
+const firstOfThree = `/0/of/3/${anId("f", 1)}`;
+
+/** The late form still names both missing pages, of which one has since arrived. */
+async function dropFilledGap(stage: Stage, page: Page) {
+  const { sendPhoto, readGap } = await openMinutes(stage, page);
+  await sendPhoto("/minutes/", { ending: firstOfThree });
+  const bothPages = await readGap();
+  await sendPhoto("/1/of/3/");
+  return opposite(page, await readGap(), bothPages);
+}
+
+async function startDossier({ host }: Stage, person: string): Promise<Page> {
+  const { id, officer } = await createDraftNomination(host, { person });
+  return { as: officer, path: `/nominations/${id}/files` };
 }
 
 export const filePairs: readonly Pair[] = [
   {
-    name: "a dossier's unfinished paper is accepted after it was dropped",
+    name: "a cut replacement is changed after the old pages were brought back",
     routes: ["/nominations/{id}/files"],
     prepare: async (stage) => {
-      const { id, officer } = await createDraftNomination(stage.host, { person: "Siu Tải Dở" });
-      const page = { as: officer, path: `/nominations/${id}/files` };
-      const { accepting, dropping } = await cutUpload(stage, page);
-      return opposite(page, dropping, accepting);
+      const page = await startDossier(stage, "Siu Tải Dở");
+      const { sendPhoto, readGap, open } = await openMinutes(stage, page);
+      await sendPhoto("/minutes/");
+      await sendPhoto("/replace/all", { ending: firstOfThree, query: "?replace=minutes" });
+
+      const cut = await open();
+      const newPageId = cut.links
+        .find(({ text }) => text === "trang-2.png")!
+        .href.split("/")
+        .at(-1)!;
+      return {
+        first: { ...page, fields: { restore: readValue(cut, "restore") } },
+        late: [await readGap(), { remove: newPageId }].map((fields) => ({ ...page, fields })),
+      };
     },
   },
   {
-    name: "unfinished minutes are dropped after they were accepted",
+    name: "a dossier's gap is dropped after a page has filled it",
+    routes: ["/nominations/{id}/files"],
+    prepare: async (stage) => dropFilledGap(stage, await startDossier(stage, "Siu Gửi Nốt")),
+  },
+  {
+    name: "a gap in signed minutes is dropped after a page has filled it",
     routes: ["/sessions/{id}/minutes"],
-    prepare: async (stage) => {
-      const page = { as: demoUsers.desk, path: `/sessions/${stage.sessions.announced}/minutes` };
-      const { accepting, dropping } = await cutUpload(stage, page);
-      return opposite(page, accepting, dropping);
-    },
+    prepare: (stage) =>
+      dropFilledGap(stage, { as: demoUsers.desk, path: `/sessions/${stage.sessions.announced}/minutes` }),
   },
 ];
