@@ -1,4 +1,5 @@
 import type { ConfirmableFact } from "#functions/nominations/achievement-report/writing.rules.ts";
+import { listPagesForReaders } from "#functions/nominations/documents/pages/list.rules.ts";
 import type { Checklist } from "#functions/nominations/dossier/checklist.rules.ts";
 import type { AnsweredObjection } from "#functions/nominations/dossier/objections.rules.ts";
 import type { NominationObstacle } from "#functions/nominations/eligibility/eligibility.rules.ts";
@@ -10,7 +11,7 @@ import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { AmendmentSummary } from "#schemas/decision.ts";
 import type { CertificatesDocument } from "#schemas/documents/certificate-document.ts";
 import type { QrCodeShape } from "#schemas/documents/document.ts";
-import type { DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
+import type { AcceptedFile, DossierFile, DossierVersion } from "#schemas/files/dossier.ts";
 import type { MailRecord } from "#schemas/messaging/mail.ts";
 import { isPaperDossier } from "#schemas/nominations/assisted-writing.ts";
 import type { NominationEvent } from "#schemas/nominations/event.ts";
@@ -152,4 +153,14 @@ function getStageState({ state, ending, current, dossierVersion }: Nomination, i
 
   if (state === "closed") return "stopped";
   return state === "returned" ? "todo" : "current";
+}
+
+/** Only its authors see a dossier's pages while they are being changed. */
+export function listShownFiles(
+  { checklist, files, versions }: Pick<NominationStatus, "checklist" | "files" | "versions">,
+  isAuthor: boolean,
+): AcceptedFile[] {
+  if (isAuthor) return checklist.slots.flatMap((entry) => entry.files);
+  const pages = listPagesForReaders(files, versions[0]);
+  return checklist.slots.flatMap(({ slot }) => pages.filter((page) => page.slot === slot));
 }

@@ -4,7 +4,7 @@ import type { Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { FileOpener } from "#functions/serving/http/file-reply.ts";
 import type { PageRequest } from "#functions/serving/page.ts";
-import { currentFiles } from "../../documents/file-order.rules.ts";
+import { listPagesForReaders } from "../../documents/pages/list.rules.ts";
 import { loadListForReviewer } from "../list/load-list-for-reviewer.ts";
 import { resolveReviewerLink } from "../resolve-review-link.ts";
 
@@ -25,7 +25,7 @@ export async function redirectToSharedDocument(
   if (resolved.outcome === "dead") return showDeadLink(deps, pageContext, resolved.why);
   const { list } = await loadListForReviewer(deps, resolved.link, params.nomination);
   const listFiles = await deps.peopleLists.listFiles(list.id);
-  const file = currentFiles(listFiles).find(({ id }) => id === params.file);
+  const file = listPagesForReaders(listFiles, undefined).find(({ id }) => id === params.file);
   if (!file) throw new NotFound(`The requested file was not found in people list ${list.id}`);
   return open(file, await deps.files.createViewUrl(file));
 }

@@ -126,7 +126,8 @@ async function loadSharedDocuments(
   const ids = [...new Set(nominations.flatMap((one) => submittedListId(one) ?? []))];
   const entries = ids.slice(0, maxListsRead).map(async (id) => {
     const [list, files] = await Promise.all([peopleLists.find(id), peopleLists.listFiles(id)]);
-    return [id, list ? sharedDocumentSlots(list, files).flatMap((slot) => slot.files) : []] as const;
+    const papers = list ? sharedDocumentSlots(list, files) : [];
+    return [id, papers.flatMap((paper) => (paper.unfinished ? [] : paper.files))] as const;
   });
   return new Map(await Promise.all(entries));
 }

@@ -5,7 +5,8 @@ import * as z from "zod";
 import { keys, sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { listHeldPages } from "#functions/adapters/dynamodb/migrations/papers/list-held-pages.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
-import { listEarlierLists, listRefusals, placesOf } from "#functions/nominations/documents/pages/list.rules.ts";
+import { listRefusals, placesOf } from "#functions/nominations/documents/pages/list.rules.ts";
+import { listWaysBack } from "#functions/nominations/documents/pages/ways-back.rules.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import { isMissingFile } from "#schemas/files/placeholder.ts";
@@ -58,7 +59,7 @@ async function storePaper(rows: readonly OldRow[]) {
   const migrate = async () => {
     await listHeldPages({ table, scanner: scanFromStart() });
     const files = await deps.nominations.listFiles(id);
-    const lists = [placesOf(files, "minutes"), ...listEarlierLists(files, "minutes")];
+    const lists = [placesOf(files, "minutes"), ...listWaysBack(files, "minutes").map(({ places }) => places)];
     return { lists: lists.map((list) => list.map(nameOf).join(" ")), notices: listRefusals(files).map(nameOf) };
   };
   await write(rows);
