@@ -2,7 +2,6 @@ import { roundPercent } from "#functions/platform/pure/percent.ts";
 import { awardNameOn } from "#schemas/catalogue/award-names.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import { slots } from "#schemas/catalogue/documents/slots.ts";
-import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { WordTable } from "#schemas/documents/word-document.ts";
 import type { Workbook } from "#schemas/documents/workbook.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -12,6 +11,7 @@ import { buildLaterChangeTables, summariseLaterChanges } from "./later-changes-t
 import { lastDayOfPeriod } from "./period.rules.ts";
 import { resultsMessages } from "./results.messages.ts";
 import {
+  formatStageTitle,
   hasGrants,
   totalGranted,
   type GrantCounts,
@@ -79,7 +79,7 @@ export function buildResultTables(results: ResultsReport, language: Language): W
       caption: byStage.title,
       columns: [byStage.stage, byStage.dealtWith, byStage.returned, byStage.late, byStage.days],
       rows: results.stages.map(({ stage, dealtWith, returned, late, days }) => [
-        stage === "revision" ? byStage.revision : getStageRule(stage).title[language],
+        stage === "revision" ? byStage.revision : formatStageTitle(stage, results.office, language),
         dealtWith,
         returned,
         late,

@@ -6,7 +6,6 @@ import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { WordTable } from "#schemas/documents/word-document.ts";
 import type { SheetCell } from "#schemas/documents/workbook.ts";
-import type { AwardsOffice } from "#schemas/law/awards-office.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -19,12 +18,11 @@ import { type ResultsReport, totalGranted } from "./results.rules.ts";
 
 type Props = {
   readonly results: ResultsReport;
-  readonly office: AwardsOffice;
   readonly years: readonly number[];
 };
 
 /** Renders the awards granted in a half-year or year, as totals, tables and report prose. */
-export function ResultsPage({ results, office, years }: Props) {
+export function ResultsPage({ results, years }: Props) {
   const { language } = usePageContext();
   const messages = resultsMessages[language];
   const { period } = results;
@@ -67,7 +65,7 @@ export function ResultsPage({ results, office, years }: Props) {
       <section aria-labelledby="written-out">
         <h2 id="written-out">{messages.writtenOut}</h2>
         <div class="paper" lang="vi">
-          {formatResultsProse(results, office).map((sentence) => (
+          {formatResultsProse(results).map((sentence) => (
             <p>{sentence}</p>
           ))}
         </div>

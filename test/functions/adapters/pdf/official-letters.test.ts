@@ -157,6 +157,10 @@ describe("the return notice", () => {
     expect(sampleReturnNotice(stage, { office }).signature.title).toBe(title);
   });
 
+  it("names the appraisal after the office of its day", () => {
+    expect(JSON.stringify(sampleReturnNotice("appraisal"))).toContain("ở bước “Ban Tổ chức cán bộ thẩm định”");
+  });
+
   it.each([
     ["its stored deadline", { due: "2022-10-19T16:59:59.999Z" }],
     [

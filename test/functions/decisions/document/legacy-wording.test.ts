@@ -88,3 +88,26 @@ describe("a decision signed under data format 1 or 2", () => {
     expect(hash.digest("hex")).toBe("25855caca78e05db7d9db4f19ee2a41e530973d3c95c9ddd6d8e9eb0dfa1f662");
   });
 });
+
+describe("a decision signed without an office in its terms, as all were until data format 21", () => {
+  // The digest is that of release 0.20.0.
+  it("is composed exactly as it was signed", () => {
+    const hash = createHash("sha256");
+    const day = "2026-12-01";
+    const legalTerms = { bases: ["Căn cứ Luật Thi đua, khen thưởng"], prizeDong: { collective: 2, individual: 1 } };
+    for (const decision of signedDecisions("MERIT_CHAIR", day)) {
+      const document = buildDecisionDocument({
+        decision: { ...decision, legalTerms },
+        season: { kind: "annual" },
+        organisations: [],
+        council: { bodyName: "Hội đồng", day },
+        signer: { name: "Trần Thị Phó" },
+        day,
+        mode: "draft",
+        publicUrl: "",
+      });
+      hash.update(canonicalJson(document));
+    }
+    expect(hash.digest("hex")).toBe("6d87f8d7cb11908749b6451c9eefba2e4f1b88675a6b79c838217e073e30d501");
+  });
+});

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { buildResultTables } from "#functions/reports/results/result-tables.rules.ts";
 import { buildResultsReport } from "#functions/reports/results/results.rules.ts";
+import { originalOffice } from "#schemas/law/awards-office.ts";
 import { type Cluster, Organisation, Season } from "#schemas/registry/registry.ts";
 import { GrantSum } from "#schemas/report-sums.ts";
 
@@ -35,6 +36,7 @@ function countByPlace(caption: string, seasonYear: number, clusters: Cluster[], 
   const results = buildResultsReport({
     period: { year: 2027, part: "H1" },
     today: "2027-06-18",
+    office: originalOffice,
     alliances: [alliance],
     clusters,
     seasons: [season],

@@ -1,6 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { buildResultsDocument } from "#functions/reports/results/report-document.rules.ts";
+import { loadResultsReport } from "#functions/reports/results/show-results.handler.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { anId } from "#test/support/a-session.ts";
@@ -115,6 +117,16 @@ it("reads last year's clusters for a season of a year that has none", async () =
   await awardOneUnit();
 
   expect(await readDocxParagraphs(deps, "year=2023&part=H1")).toContain(cluster.name);
+});
+
+it("names the office in the title of its appraisal", async () => {
+  const stages = [{ stage: "appraisal", dealtWith: 1, returned: 0, late: 0, days: 2 }] as const;
+  const office = { name: "Văn phòng", head: "Chánh Văn phòng", code: "VP" };
+  const results = { ...(await loadResultsReport(deps, { year: 2023, part: "H1" })), stages, office };
+
+  const paper = JSON.stringify(buildResultsDocument(results, { campaigns: [], votes: [] }, "2023-06-18"));
+
+  expect(paper).toMatch(/Văn phòng thẩm định: 2 ngày.*\["Văn phòng thẩm định",1/u);
 });
 
 it("names the entered office on the page and in the file", async () => {
