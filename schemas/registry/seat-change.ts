@@ -113,6 +113,8 @@ const SeatEventKind = z.enum([
   "award-confirmed",
   "award-refused",
   "award-withdrawn",
+  /** The office said whose a former name is, for a line without a dossier. */
+  "name-answered",
 ]);
 type SeatEventKind = z.infer<typeof SeatEventKind>;
 

@@ -5,6 +5,7 @@ import type { DeadlineRow } from "#schemas/law/deadline-row.ts";
 import { deadlineRowKey } from "#schemas/law/deadline-rows.rules.ts";
 import type { LegalChange } from "#schemas/law/legal-register.ts";
 import type { SeatEvent } from "#schemas/registry/seat-change.ts";
+import { holdsLoggedAnswer } from "#schemas/rules/former-names.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 
 /** Checks that the earlier awards that count are exactly those that the seat log shows as confirmed. */
@@ -21,7 +22,22 @@ export function checkEarlierAwards(
     if (kind === "award-withdrawn") logged.delete(entry);
   }
   const stored = new Map(confirmed.map((entry) => [entry.id, earlierAwardDigest(entry, sha256)]));
-  return compareWithLog("Confirmed earlier awards", stored, logged);
+  return [...compareWithLog("Confirmed earlier awards", stored, logged), ...checkNameAnswers(confirmed, events)];
+}
+
+/** Checks each answer on a former name, which no hash covers, against its entry's last event, if it has one. */
+function checkNameAnswers(confirmed: readonly EarlierAward[], events: readonly SeatEvent[]): VerificationCheck[] {
+  const answers = events.filter(({ kind }) => kind === "name-answered").map(({ facts }) => facts);
+  const last = new Map(answers.map((facts) => [`${facts.entry} ${facts.formerName}`, facts]));
+  if (last.size === 0) return [];
+
+  const entries = new Map(confirmed.map((entry) => [entry.id, entry]));
+  const differences = [...last.values()].flatMap((facts) => {
+    const entry = entries.get(facts.entry ?? "");
+    const isAltered = entry && !holdsLoggedAnswer(entry.formerNames, facts);
+    return isAltered ? `${entry.id}: an answer on a former name differs from the log` : [];
+  });
+  return [{ checked: "Answers on former names of lines without a dossier, compared with the log.", differences }];
 }
 
 /** Checks that the stored edits of the legal register are exactly those in the seat log. */

@@ -22,6 +22,22 @@ export const formerNameMessages = defineMessages({
     awards: (list: string) => `Khen thưởng khác của tên cũ: ${list}.`,
     newNameAwards: (name: string, list: string) =>
       `Tên mới “${name}” đã có khen thưởng: ${list}. Nếu đó là của người hoặc tập thể khác, bấm “Sửa lại” để kiểm tra tên mới.`,
+    newName: {
+      question: (name: string, position: string) =>
+        `Tên mới “${name}” đã có khen thưởng với chức vụ khác. Đó có phải cùng người với “${name}”, ${position} không?`,
+      awards: (list: string) => `Khen thưởng đã có: ${list}.`,
+      own: "Có, là một người",
+      another: "Không, là hai người trùng tên",
+      hints: {
+        own: "Các khen thưởng này được tính chung khi xét điều kiện và tính tiền thưởng.",
+        another: "Khen thưởng và tiền thưởng của mỗi người được tính riêng.",
+      },
+      unchosen: (name: string) => `Chọn câu trả lời: “${name}” ở hai chức vụ là một người hay hai người`,
+      states: {
+        own: (name: string) => `“${name}” ở chức vụ khác vẫn là người này`,
+        another: (name: string) => `“${name}” ở chức vụ khác là một người trùng tên`,
+      },
+    },
     noAwards: "Tên cũ chưa có khen thưởng nào khác.",
     nowNamed: (name: string) => `nay ghi “${name}”`,
     unchosen: (name: string) => `Chọn câu trả lời: “${name}” có phải tên của người hoặc tập thể khác không`,
@@ -55,6 +71,22 @@ export const formerNameMessages = defineMessages({
     awards: (list) => `Other awards of the old name: ${list}.`,
     newNameAwards: (name, list) =>
       `The new name “${name}” already has awards: ${list}. If they are somebody else’s, go back and check the new name.`,
+    newName: {
+      question: (name, position) =>
+        `The new name “${name}” has awards under another post. Is that the same person as “${name}”, ${position}?`,
+      awards: (list) => `Those awards: ${list}.`,
+      own: "Yes, it is one person",
+      another: "No, two people have this name",
+      hints: {
+        own: "These awards count together, for eligibility and prize money.",
+        another: "Each person’s awards and prize money count apart.",
+      },
+      unchosen: (name) => `Say whether “${name}” in the two posts is one person or two`,
+      states: {
+        own: (name) => `“${name}” in the other post is the same person`,
+        another: (name) => `“${name}” in the other post is a namesake`,
+      },
+    },
     noAwards: "The old name has no other award.",
     nowNamed: (name) => `now “${name}”`,
     unchosen: (name) => `Say whether “${name}” is the name of another person or team`,

@@ -37,8 +37,15 @@ export function FormerNameList({ names }: ListProps) {
     <div class="card listing">
       <h2>{messages.title}</h2>
       <NameList>
-        {names.map(({ name, presentName, whose, href }) => (
-          <NameRow name={messages.renamed(name, presentName)} href={href} facts={[messages.states[whose ?? "open"]]} />
+        {names.map(({ name, presentName, whose, newName, href }) => (
+          <NameRow
+            name={messages.renamed(name, presentName)}
+            href={href}
+            facts={[
+              messages.states[whose ?? "open"],
+              ...(newName ? [messages.newName.states[newName.whose](newName.name)] : []),
+            ]}
+          />
         ))}
       </NameList>
     </div>

@@ -1,6 +1,6 @@
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
-import { NameOwner } from "#schemas/nominations/former-name.ts";
+import { type FormerName, type NameAnswerFacts, NameOwner } from "#schemas/nominations/former-name.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
@@ -15,6 +15,16 @@ export type NameQuestion = Pick<Nominee, "kind" | "name"> & {
   /** The other awards that stand under that name. */
   readonly awards: readonly PastAward[];
   readonly unitNames: readonly string[];
+};
+
+/** Asks whether a person's new name, which has awards under another post, is one person's or two. */
+export type NewNameQuestion = {
+  readonly name: string;
+  readonly position: string;
+  /** Tells the awardee from the other bearer of the name. */
+  readonly mark: string;
+  /** The name's awards, each with its post if that is known. */
+  readonly held: readonly { readonly award: PastAward; readonly position: string | undefined }[];
 };
 
 /** `former` has the replaced name. `correctedId` is the dossier or the entry of the award that is corrected. */
@@ -52,6 +62,43 @@ export function nameOwnerFieldIfRenamed(
     isKnownByName(question, question.unitNames),
     field.ifEmpty<NameOwner | undefined>(undefined, choice),
   );
+}
+
+/** Without a question, the form has no such field. */
+export function newNameOwnerField(
+  language: Language,
+  question: NewNameQuestion | undefined,
+): FieldDefinition<NameOwner | undefined> {
+  const texts = formerNameMessages[language].newName;
+  const { name = "", position = "", held = [] } = question ?? {};
+  const awards = held.map(({ award, position: post }) => {
+    const details = [award.year, ...(post === undefined ? [] : [post])];
+    return `${pastAwardTitle(award, language)} (${details.join(", ")})`;
+  });
+  const choice = field.choice({
+    label: texts.question(name, position),
+    hint: texts.awards(awards.join("; ")),
+    error: texts.unchosen(name),
+    options: NameOwner.options.map((value) => ({ value, label: texts[value], hint: texts.hints[value] })),
+  });
+  return field.when(question !== undefined, choice);
+}
+
+export function toNewNameAnswer(
+  question: NewNameQuestion | undefined,
+  whose: NameOwner | undefined,
+): Pick<FormerName, "newName"> {
+  return question && whose ? { newName: { name: question.name, whose, mark: question.mark } } : {};
+}
+
+/** Words the answers that an event states. Empty for any other event. */
+export function describeAnswer(facts: Readonly<Partial<NameAnswerFacts>>, language: Language): string[] {
+  const messages = formerNameMessages[language];
+  const [whose, newNameWhose] = [facts.whose, facts.newNameWhose].map((text) => NameOwner.safeParse(text).data);
+  return [
+    ...(whose ? [`“${facts.formerName ?? ""}”: ${messages.states[whose]}`] : []),
+    ...(newNameWhose ? [messages.newName.states[newNameWhose](facts.newName ?? "")] : []),
+  ];
 }
 
 /** A new name that has awards may be a second typo, which the answer "own" would join with a colleague's. */

@@ -6,21 +6,30 @@ import { serveForm } from "#functions/serving/serve-form.ts";
 import type { FormerName } from "#schemas/nominations/former-name.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Id, Language } from "#schemas/primitives.ts";
+import { findNewNameAnswer } from "#schemas/rules/former-names.rules.ts";
 import { formatDateTime } from "#schemas/values/dates.ts";
 import { refreshUnitConcerns, type RefreshDeps } from "../concerns/refresh-concerns.ts";
 import { loadUnitAwards } from "../eligibility/past-awards.ts";
 import { formerNameMessages } from "./former-names.messages.ts";
 import { FormerNamePage, type ListedFormerName } from "./former-names.page.tsx";
-import { buildNameQuestion, nameOwnerField } from "./name-question.rules.ts";
+import {
+  buildNameQuestion,
+  nameOwnerField,
+  type NewNameQuestion,
+  newNameOwnerField,
+  toNewNameAnswer,
+} from "./name-question.rules.ts";
 
 type CorrectedAward = {
   /** Of its dossier if the Alliance decided it, or else of its entry. */
   readonly id: Id;
   readonly nominee: Pick<Nominee, "kind" | "namesake" | "organisationId">;
   readonly former: ListedFormerName;
+  /** Set if this page also asks about the present name. */
+  readonly newNameQuestion?: NewNameQuestion | undefined;
   /** The page that lists its former names. */
   readonly backPath: string;
-  /** Writes the answer to all the award's records in one transaction. Undefined if it has been replaced or withdrawn. */
+  /** Writes the answer to all the award's records, with its event. Undefined if the award is replaced or withdrawn. */
   readonly save: ((answer: FormerName) => Promise<void>) | undefined;
 };
 
@@ -28,21 +37,28 @@ type CorrectedAward = {
 export async function serveNameQuestion(
   deps: RefreshDeps,
   request: Pick<SignedInRequest, "form" | "method" | "pageContext" | "viewer">,
-  { id, nominee, former, backPath, save }: CorrectedAward,
+  { id, nominee, former, newNameQuestion, backPath, save }: CorrectedAward,
 ): Promise<Reply> {
   const { language } = request.pageContext;
   const question = buildNameQuestion({ ...nominee, name: former.name }, id, await loadUnitAwards(deps, nominee));
   const note = await loadLastAnswerNote(deps, former, language);
+  const savedBearer = newNameQuestion && findNewNameAnswer([former], newNameQuestion.name)?.whose;
 
   return serveForm(request, {
-    form: defineForm(language, { whose: nameOwnerField(language, question, note) }),
-    stored: { whose: former.whose },
+    form: defineForm(language, {
+      whose: nameOwnerField(language, question, note),
+      bearer: newNameOwnerField(language, newNameQuestion),
+    }),
+    stored: { whose: former.whose, bearer: savedBearer },
     render: (form) => FormerNamePage({ former, form, backPath }),
-    save: async ({ whose }) => {
+    save: async ({ whose, bearer }) => {
       if (!save) return { errors: { whose: formerNameMessages[language].tooLate }, status: 409 };
 
       const answered = { at: deps.clock.now(), by: request.viewer.person.id };
-      if (whose !== former.whose) await save({ name: former.name, whose, answered });
+      const { newName = former.newName } = toNewNameAnswer(newNameQuestion, bearer);
+      const isChanged = whose !== former.whose || bearer !== savedBearer;
+      if (isChanged) await save({ name: former.name, whose, ...(newName && { newName }), answered });
+
       await refreshUnitConcerns(deps, [nominee.organisationId]);
       return backPath;
     },

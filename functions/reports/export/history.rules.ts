@@ -15,7 +15,7 @@ const openFacts: ReadonlySet<string> = new Set<keyof NominationEvent["facts"]>(
       ["kind", "submissionNumber", "date", "through", "answerCitation", "office", "verdict"],
       ["chair", "chairReason", "agree", "disagree", "returned", "abstain"],
       ["onPaper", "papersCameBy", "formerWriter", "reply", "formerLine", "line", "revision", "formerScore"],
-      ["changedPoints"],
+      ["changedPoints", "whose", "newName", "newNameWhose"],
     ] as const
   ).flat(),
 );

@@ -6,6 +6,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { ListedNomination, Nomination } from "#schemas/nominations/nomination.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
+import { findPresentMark } from "#schemas/rules/former-names.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import type { KnownPerson } from "./list-namesakes.rules.ts";
 
@@ -28,7 +29,7 @@ export async function loadKnownPeople(
   const awarded = [...units].flatMap(([organisationId, { awards, names }]) =>
     awards
       .filter(({ nominee }) => !names.includes(nominee))
-      .map((past) => ({ name: getPresentRowName(past), namesake: past.namesake, organisationId })),
+      .map((past) => ({ name: getPresentRowName(past), namesake: findPresentMark(past), organisationId })),
   );
   const signed = papers
     .flatMap(({ issue, entries }) => (issue ? entries : []))

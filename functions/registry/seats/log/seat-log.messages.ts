@@ -40,6 +40,7 @@ export const seatLogMessages = defineMessages({
       "award-confirmed": "Xác nhận khen thưởng trước đây",
       "award-refused": "Không xác nhận khen thưởng trước đây",
       "award-withdrawn": "Rút khai báo khen thưởng trước đây",
+      "name-answered": "Trả lời tên cũ là của ai",
     },
     refusalKinds: { proposed: "Đề nghị không khen thưởng một hồ sơ", refused: "Bác đề nghị không khen thưởng" },
     regulationKinds: {
@@ -119,6 +120,7 @@ export const seatLogMessages = defineMessages({
       "award-confirmed": "An earlier award was confirmed",
       "award-refused": "An earlier award was refused",
       "award-withdrawn": "An earlier award was withdrawn",
+      "name-answered": "Answered whose an old name is",
     },
     refusalKinds: { proposed: "Proposed to refuse a dossier", refused: "Declined to refuse a dossier" },
     regulationKinds: {

@@ -5,13 +5,10 @@ import { copyFormerNames } from "#functions/adapters/dynamodb/migrations/papers/
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { correctName } from "#functions/decisions/amend/correct-name.ts";
 import { startAmendment } from "#functions/decisions/amend/start-amendment.ts";
-import { showDecision } from "#functions/decisions/record/show-decision.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
-import type { Decision } from "#schemas/decision.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import { endedDecisionDigest } from "#schemas/rules/decisions/decision-digest.rules.ts";
-import { parsePage } from "#test/support/page-reader.ts";
 import { withoutWrites } from "#test/support/refusals.ts";
 import { sampleRegistry } from "#test/support/sample-registry.ts";
 import { scanFromStart } from "#test/support/scan-from-start.ts";
@@ -31,8 +28,6 @@ const person = (name: string): Nominee => ({
 });
 const [typo, right] = ["Lê Văn An", "Lê Văn Ân"];
 const [whole, deducted] = [2_530_000, 1_770_000];
-
-const openPage = async ({ id }: Decision) => parsePage(await showDecision(world.deps, world.ask({ id })));
 
 it("asks whose the old name is, lists its other awards, and drafts nothing without an answer", async () => {
   await world.grant("WORKER_ADV", person(typo));
@@ -147,7 +142,9 @@ it("links nothing by an amendment without an answer, and asks on its pages and o
   await copyFormerNames({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
 
   const listAsking = async () => [
-    ...(await Promise.all([earlier, amendment].map(openPage))).map(({ text }) => text.includes("Cần trả lời tên cũ")),
+    ...(await Promise.all([earlier, amendment].map(world.openPage))).map(({ text }) =>
+      text.includes("Cần trả lời tên cũ"),
+    ),
     ...(await Promise.all([earlier, later].map(world.readList))).map(({ notes }) =>
       /STT 1: .* số 01\/QĐ-LMHTXVN: tên cũ “Lê Văn An”/u.test(notes.join("\n")),
     ),

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { NameOwner } from "#schemas/nominations/former-name.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
-import { selectNamesakeAwards } from "#schemas/rules/award-history.rules.ts";
-import { isMarkedByTypo, listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
+import { selectNamesakeAwards, selectNomineeAwards } from "#schemas/rules/award-history.rules.ts";
+import { findPresentMark, isMarkedByTypo, listAwardeeNames } from "#schemas/rules/former-names.rules.ts";
 import { countNormalisations } from "#test/support/count-normalisations.ts";
 
 const unit = "HTX Nam Yang";
@@ -68,4 +68,37 @@ it("finds namesakes in linear time in an alliance, whose every commended outside
     return countNormalisations(() => selectNamesakeAwards({ kind: "individual", name: "An" }, awards));
   });
   expect(many).toBeLessThanOrEqual(few * 11);
+});
+
+it("finds a person's awards in linear time in a unit with many renamed people", () => {
+  const [few = 0, many = 0] = [5, 50].map((length) => {
+    const awards = Array.from({ length }, (_, index) =>
+      renamed(`An ${index}`, `Ba ${index}`, index % 2 === 0 ? "own" : "another"),
+    );
+    return countNormalisations(() => selectNomineeAwards({ kind: "individual", name: "An 0" }, awards, [unit]));
+  });
+  expect(many).toBeLessThanOrEqual(few * 11);
+});
+
+const shared = (whose: NameOwner, bearer: NameOwner, namesake?: string) =>
+  renamed("An", "Ba", whose, {
+    namesake,
+    formerNames: [{ name: "An", whose, newName: { name: "Ba", whose: bearer, mark: "Thủ quỹ" } }],
+  });
+
+it.each<[string, PastAward, string[]]>([
+  ["his own, and the new one is shared", shared("own", "another"), ["An"]],
+  ["another's, and the new one is shared", shared("another", "another"), []],
+  ["his own, and so is the new one", shared("own", "own"), ["An", "Ba"]],
+  ["another's, and the new one is his own", shared("another", "own"), ["Ba"]],
+  ["marked by the typo, and the new one is shared", shared("another", "another", "Thủ quỹ"), []],
+  ["marked as a namesake's, and the new one is his own", shared("own", "own", "Thủ quỹ"), ["Ba"]],
+])("joins a corrected award, both ways, if its old name is %s", (_, corrected, joined) => {
+  const others = ["An", "Ba"].map((name) => renamed(name, name, undefined, { formerNames: undefined }));
+  const select = (name: string, namesake?: string) =>
+    selectNomineeAwards({ kind: "individual", name, namesake }, [corrected, ...others], [unit]);
+
+  const ownOthers = select("Ba", findPresentMark(corrected)).filter((past) => past !== corrected);
+  expect(ownOthers.map(({ nominee }) => nominee)).toEqual(joined);
+  expect(["An", "Ba"].filter((name) => select(name).includes(corrected))).toEqual(joined);
 });
