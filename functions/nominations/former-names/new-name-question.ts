@@ -4,7 +4,7 @@ import type { Id } from "#schemas/primitives.ts";
 import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
-import type { UnitAwards } from "../eligibility/past-awards.ts";
+import type { UnitAwards } from "../eligibility/past-awards.rules.ts";
 import type { NewNameQuestion } from "./name-question.rules.ts";
 
 /**
