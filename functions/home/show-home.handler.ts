@@ -6,7 +6,7 @@ import { withBrowserCookie } from "#functions/serving/http/browser-cookie.ts";
 import { page, type PageRequest } from "#functions/serving/page.ts";
 import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { TasksPage } from "./home.page.tsx";
-import { loadHome } from "./load-home.ts";
+import { loadHome, loadOpenSeasons } from "./load-home.ts";
 
 const dependencies = [...workDependencies, providers.random];
 
@@ -14,8 +14,11 @@ const dependencies = [...workDependencies, providers.random];
 export async function showHome(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, query } = request;
   const { viewer } = pageContext;
-  const view = viewer && (await loadHome(deps, viewer, pageContext, query));
-  if (view && view.viewer.seats.length + view.rows.length > 0) return htmlReply(pageContext, TasksPage, { ...view });
+  const [view, openSeasons] = viewer
+    ? await Promise.all([loadHome(deps, viewer, pageContext, query), loadOpenSeasons(deps, viewer)])
+    : [undefined, []];
+  if (view && view.viewer.seats.length + view.rows.length > 0)
+    return htmlReply(pageContext, TasksPage, { ...view, openSeasons });
   return withBrowserCookie(request, deps.random, await htmlReply(pageContext, HomePage, {}));
 }
 

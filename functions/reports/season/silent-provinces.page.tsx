@@ -10,7 +10,7 @@ import type { SilentProvinces } from "./silent-provinces.rules.ts";
 export function ProvincesToCall({ provinces, hasMoreDrafts }: SilentProvinces) {
   const messages = seasonMessages[usePageContext().language].provinces;
   return (
-    <div class="card listing">
+    <div class="card folds">
       <Fold title={messages.toCall} result={messages.without(provinces.length)}>
         {hasMoreDrafts && <p class="hint">{messages.draftsCut}</p>}
         <NameList>

@@ -5,6 +5,7 @@ export const exemptions: Readonly<Record<string, readonly string[]>> = {
     "/open",
     "/receipts",
     "/sessions/{id}/ballot",
+    "/sessions/{id}/papers.docx",
     "/verify",
     "/verify/{number}/{year}",
   ],
