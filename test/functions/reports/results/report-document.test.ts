@@ -95,7 +95,7 @@ it("lists the clusters' confirmed meetings among their ballots", async () => {
 });
 
 it("lists a campaign that has no season yet, in its own periods only", async () => {
-  const campaign = { id: "moi", name: "Chuyển đổi số", from: "2023-02-01", until: "2023-05-31" };
+  const campaign = { id: "moi", name: "Chuyển đổi số", from: "2023-02-01", until: "2023-07-01" };
   const year = { id: anId("c", 1), campaignId: campaign.id, name: campaign.name, year: 2023, until: "2023-06-30" };
   await deps.registry.launchCampaignYear(
     { ...year, pledge: "Thi đua", openedAt: deps.clock.now() },
@@ -104,8 +104,9 @@ it("lists a campaign that has no season yet, in its own periods only", async () 
   );
   deps.setNow("2024-01-10T03:00:00.000Z");
 
-  expect(await readSection("1. ")).toContain("- Chuyển đổi số: từ ngày 01/02/2023 đến ngày 31/05/2023.");
-  for (const other of ["year=2022&part=H2", "year=2023&part=H2"])
+  expect(await readSection("1. ")).toContain("- Chuyển đổi số: từ ngày 01/02/2023 đến ngày 01/07/2023.");
+  expect((await readSection("1. ", "year=2023&part=H2")).join()).toContain(campaign.name);
+  for (const other of ["year=2022&part=H2", "year=2024&part=H1"])
     expect((await readSection("1. ", other)).join()).not.toContain(campaign.name);
 });
 
