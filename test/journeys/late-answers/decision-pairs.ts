@@ -1,6 +1,6 @@
-import { type BrowserPage, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { type BrowserPage, createBrowser, postsTo, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
-import { waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
+import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { draftDecision } from "#infra/scenarios/demo/steps/sign.ts";
 import { drawSubmission, sendSubmission, uploadForSubmission } from "#infra/scenarios/demo/steps/submission.ts";
@@ -28,6 +28,34 @@ async function draftFor({ host, url }: Stage, person: string) {
   const path = /\/decisions\/d-\w+/u.exec(findLink(dossier, "/decisions/d-"))?.[0] ?? "";
   return { id, officer, path, link: await waitForEmailedLink(url, chairman, "sign", "") };
 }
+
+const standIn = { name: "Trần Thị Ký Thay", email: "ky-thay@lmhtxvn.example" };
+
+/** Gives the chairman a stand-in for today, unless he has her already. */
+async function nameStandIn({ host, url }: Stage): Promise<void> {
+  if ((await fetchEmailsTo(url, standIn.email)).length > 0) return;
+
+  const term = { seat: "chairman@lien-minh-htx-viet-nam", from: todayOn(host), until: todayOn(host) };
+  await submit(url, administrator, "/stand-in", { ...standIn, ...term });
+  const link = await waitForEmailedLink(url, demoUsers.council[0]!, "seat", standIn.name);
+  const chair = createBrowser(url);
+  accepted(await chair.send(await chair.open(link), postsTo(link), { answer: "agreed" }));
+  await host.settled();
+}
+
+/** The stand-in gives the first answer, and the chairman both of his afterwards. */
+const afterStandIn = (name: string, person: string, fields: Readonly<Record<string, string>>): Pair => ({
+  name,
+  routes: ["/sign/{link}"],
+  prepare: async (stage) => {
+    await nameStandIn(stage);
+    const { link } = await draftFor(stage, person);
+    return {
+      first: { path: await waitForEmailedLink(stage.url, standIn.email, "sign", ""), fields },
+      late: [{ action: "sign" }, sendingBack].map((late) => ({ path: link, fields: late, says: standIn.name })),
+    };
+  },
+});
 
 /** Has the office file a signed copy, which then waits for a second person. */
 async function fileCopyFor({ host }: Stage, person: string, number: string) {
@@ -140,6 +168,8 @@ export const decisionPairs: readonly Pair[] = [
       };
     },
   },
+  afterStandIn("the chairman answers a draft that his stand-in sent back", "Rơ Mah Thay Trả", sendingBack),
+  afterStandIn("the chairman answers a draft that his stand-in signed", "Rơ Mah Thay Ký", { action: "sign" }),
   {
     name: "an issued paper is discarded, or drawn again",
     routes: ["/submissions", "/submissions/{id}", "/review/{link}/submissions", "/review/{link}/submissions/{id}"],
