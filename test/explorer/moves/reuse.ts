@@ -1,8 +1,11 @@
 import type { Slot } from "#schemas/catalogue/documents/slots.ts";
 import { subChooser } from "../chooser.ts";
+import type { Page } from "../forms/page.ts";
 import type { Browser } from "../world/browser.ts";
 import type { Play } from "./play.ts";
 import { walk } from "./walk.ts";
+
+const listFileIds = ({ main }: Page, slot: Slot) => main.querySelectorAll(`#${slot} [id^=f-]`).map(({ id }) => id);
 
 /** Mostly accepts the papers that a dossier's page offers from another dossier. Returns the slots that this filled. */
 export async function reusePapers(play: Play, browser: Browser, id: string, slots: readonly Slot[]): Promise<Slot[]> {
@@ -15,7 +18,7 @@ export async function reusePapers(play: Play, browser: Browser, id: string, slot
     const form = page.main.querySelector(offer)?.closest("form");
     if (!form || !chooser.chance(`reuse ${slot}`, 0.8)) continue;
 
-    const [fileId] = form.querySelector("[name=paper]")?.getAttribute("value")?.split(" ") ?? [];
+    const ownIds = listFileIds(page, slot);
     // The walk would take any form of the page, such as an upload.
     for (const other of page.root.querySelectorAll("form")) if (other !== form) other.remove();
     const intent = {
@@ -27,7 +30,7 @@ export async function reusePapers(play: Play, browser: Browser, id: string, slot
     await walk({ ...play, chooser: subChooser(chooser, `reuse ${slot}`) }, browser, page, intent);
 
     page = await browser.open(path);
-    if (!page.main.querySelector(`#${slot} [id=${fileId}]`)) {
+    if (listFileIds(page, slot).every((fileId) => ownIds.includes(fileId))) {
       world.fail("offered actions work", `reuse ${slot}`, `${path} offered a paper for ${slot}, and did not take it`);
       continue;
     }
