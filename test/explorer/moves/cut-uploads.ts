@@ -41,9 +41,12 @@ function listBatchForms(page: Page): Form[] {
 const batchSize = 3;
 
 /** What somebody does with the uploads of one page. */
-function createUploader({ world, chooser }: Play, browser: Browser, { path, route }: Page) {
+function createUploader({ world, chooser }: Play, browser: Browser, page: Page) {
+  const { path, route } = page;
+  // One step may cut twice, and a file's name must stand for one page.
+  const choice = `cut upload beside ${listPages(page).join()}`;
   const fill = (form: Form, label: number | string) => {
-    const filling = { world, browser, form, chooser: subChooser(chooser, `cut upload ${label}`), isDutiful: true };
+    const filling = { world, browser, form, chooser: subChooser(chooser, `${choice} ${label}`), isDutiful: true };
     return fillForm(filling, { number: 0, wrong: [], fields: {} });
   };
   return {
