@@ -24,10 +24,10 @@ export const formerNameMessages = defineMessages({
       `Tên mới “${name}” đã có khen thưởng: ${list}. Nếu đó là của người hoặc tập thể khác, bấm “Sửa lại” để kiểm tra tên mới.`,
     newName: {
       question: (name: string, position: string) =>
-        `Tên mới “${name}” đã có khen thưởng với chức vụ khác. Đó có phải cùng người với “${name}”, ${position} không?`,
+        `Người này có chức vụ ${position}. Tên mới “${name}” đã có khen thưởng với chức vụ khác. Đó có phải một người khác trùng tên không?`,
       awards: (list: string) => `Khen thưởng đã có: ${list}.`,
-      own: "Có, là một người",
-      another: "Không, là hai người trùng tên",
+      own: "Không, chỉ là một người",
+      another: "Có, là hai người trùng tên",
       hints: {
         own: "Các khen thưởng này được tính chung khi xét điều kiện và tính tiền thưởng.",
         another: "Khen thưởng và tiền thưởng của mỗi người được tính riêng.",
@@ -73,10 +73,10 @@ export const formerNameMessages = defineMessages({
       `The new name “${name}” already has awards: ${list}. If they are somebody else’s, go back and check the new name.`,
     newName: {
       question: (name, position) =>
-        `The new name “${name}” has awards under another post. Is that the same person as “${name}”, ${position}?`,
+        `This awardee’s post is ${position}. The new name “${name}” has awards under another post. Is that another person of the same name?`,
       awards: (list) => `Those awards: ${list}.`,
-      own: "Yes, it is one person",
-      another: "No, two people have this name",
+      own: "No, it is one person",
+      another: "Yes, two people have this name",
       hints: {
         own: "These awards count together, for eligibility and prize money.",
         another: "Each person’s awards and prize money count apart.",
