@@ -23,7 +23,14 @@ export function postOnNewConnection(url: string, { headers, body, timeoutMs }: P
     signal: AbortSignal.timeout(timeoutMs),
   };
   return new Promise((resolve, reject) => {
-    request(url, options, resolve).on("error", reject).end(body);
+    request(url, options, resolve)
+      // After status 101, Node reports neither a response nor an error, and the timeout no longer applies.
+      .on("upgrade", (response, socket) => {
+        socket.destroy();
+        resolve(response);
+      })
+      .on("error", reject)
+      .end(body);
   });
 }
 

@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { once } from "node:events";
+import { createServer } from "node:http";
 import { createSecureServer } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
@@ -70,4 +71,14 @@ it("gives a webhook's network error by its code", async () => {
   const misnamed = { url: url.replace("localhost", "127.0.0.1"), secret };
 
   expect(await sendWebhook(misnamed, message)).toBe("ERR_TLS_CERT_ALTNAME_INVALID");
+});
+
+it("fails a webhook whose receiver switches protocols", async () => {
+  await using server = createServer((_request, response) => {
+    response.writeHead(101, { connection: "upgrade", upgrade: "websocket" }).end();
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+
+  expect(await sendWebhook({ url, secret }, message)).toBe("HTTP 101");
 });
