@@ -66,7 +66,7 @@ export function assertProgramsInstalled({ root }: Machine): void {
     .filter(([name]) => !programFolders.some((folder) => existsSync(join(root, folder, name))))
     .map(([name, remedy]) => `${name}: ${remedy}`);
   if (!existsSync(join(root, paths.program)))
-    missing.push(`${paths.program}: sudo npm install --prefix /opt/suy-ton /path/to/suy-ton.tgz`);
+    missing.push(`${paths.program}: sudo npm install --engine-strict --prefix /opt/suy-ton /path/to/suy-ton.tgz`);
 
   if (missing.length === 0) return;
   throw new StartFailure(["nothing was changed, because these programs are missing:", ...missing].join("\n  "));
