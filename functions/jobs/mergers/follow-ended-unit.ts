@@ -3,11 +3,10 @@ import { buildMailsForOfficers, buildMailsForRevisers } from "#functions/nominat
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
-import { planTimeAfterPause } from "#functions/nominations/turn/time-after-pause.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadSuccessors } from "#functions/registry/organisations/load-successors.ts";
+import { awaitsCorrection, markUnitEnd, withUnitEnd } from "#functions/registry/organisations/mark-unit-end.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { endedUnitReason, hasLostDossiers, hasUnitEnded } from "#schemas/rules/ended-unit.rules.ts";
@@ -25,8 +24,7 @@ const actor = { kind: "system" } as const;
  * Idempotent.
  */
 export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nomination): Promise<Nomination> {
-  // A press of Submit from the unit's last day still counts.
-  if (nomination.state !== "returned" || isWaiting(nomination.press)) return nomination;
+  if (!awaitsCorrection(nomination)) return nomination;
 
   const now = deps.clock.now();
   const unit = await deps.registry.findOrganisation(nomination.ownerId);
@@ -39,24 +37,11 @@ export async function followEndedUnit(deps: EndedUnitDeps, nomination: Nominatio
 
   const successor = (await loadSuccessors(deps, unit)).find((one) => !hasUnitEnded(one, toLocalDate(now)));
   if (successor) return passToSuccessor(deps, { nomination, stage }, unit, successor);
-  // Like any lapse, it waits for the end of a hold.
-  if (isBlocked(nomination)) return nomination;
+  // Like any lapse, it waits for the end of a hold. The mark keeps that hold's last email from naming a deadline.
+  if (isBlocked(nomination)) return markUnitEnd(deps, nomination, true);
 
   const move = { name: "lapse", reason: endedUnitReason } as const;
   return (await saveMove(deps, { move, before: nomination, stage, actor, at: now })).nomination;
-}
-
-/** Pauses a dossier while a mistaken last day can still be cleared, so that nobody is late with it or reminded. */
-async function markUnitEnd(deps: EndedUnitDeps, before: Nomination, hasEnded: boolean): Promise<Nomination> {
-  if (hasEnded === (before.wait?.hasUnitEnded ?? false)) return before;
-
-  const marked = withUnitEnd(before, hasEnded);
-  const after = hasEnded ? marked : await planTimeAfterPause(deps, marked, "hold-lifted");
-  return saveEdit(deps, { before, after, events: [] });
-}
-
-function withUnitEnd(nomination: Nomination, hasEnded: boolean): Nomination {
-  return { ...nomination, wait: { ...nomination.wait, hasUnitEnded: hasEnded || undefined } };
 }
 
 /** The nominee stays as submitted. */
