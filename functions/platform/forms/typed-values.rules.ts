@@ -88,14 +88,14 @@ export const listEmailAddresses = (text: string): string[] => [
 
 function splitAddressText(text: string): string[] {
   return normaliseTyped(text)
-    .replaceAll("mailto:", "")
+    .replaceAll(/mailto:|\?subject=\S*/gu, "")
     .replaceAll(/ ?@ ?/gu, "@")
     .replaceAll(fullStopPattern, " ")
     .replaceAll(/(?<=[a-z\d]) ?\. ?(?=[a-z\d])/gu, ".")
     .replace(/,(?=(?:com|vn)$)/u, ".")
     .replace(/^[^<@]*<([^<>]*)>[.,;]?$/u, "$1")
-    .split(/[ ,;<>()"“”]+/u)
-    .map((word) => word.replace(/\.$/u, ""))
+    .split(/[ ,:;<>()[\]"“”]+/u)
+    .map((word) => word.replace(/\.$/u, "").replace(/^'(.*)'$/u, "$1"))
     .filter((word) => word !== "");
 }
 
