@@ -109,8 +109,10 @@ function createAttachedCellLister(table: NamedTable, header: SheetHeader) {
 const footnoteStart = /^(?:(?:ghi ch[uú]|l[uư]u [yý]|ch[uú] [yý]|ch[uú] th[ií]ch)(?!\p{L})|\(?\*)/iu;
 const listMarker = /^(?:[-–+•]|\(?\d{1,2}[.)]\s)/u;
 const sectionNumber = /^(?:[IVX]+|[A-E])[.) ]/u;
+const negation = /(?<!\p{L})(?:không|chưa)(?!\p{L})/iu;
 
 function readFootnotes(rows: readonly TableRow[], names: Names, kind: SheetKind): Footnote[] {
+  const lastNumber = Math.max(0, ...names.keys());
   const footnotes: Footnote[] = [];
   for (const { number, cells } of rows) {
     const texts = cells.filter(isFilled).map((cell) => Line.parse(cellText(cell)));
@@ -119,11 +121,12 @@ function readFootnotes(rows: readonly TableRow[], names: Names, kind: SheetKind)
     const continuesLast = last?.row === number - 1 && (listMarker.test(text) || last.text.endsWith(":"));
     // A note may stand beside a signature block. In a repeated header, "Ghi chú" heads a column.
     const isNote = texts.some((one, index) => footnoteStart.test(one) && (index === 0 || one.includes(":")));
-    if (isNote || continuesLast || hintsAtRefusal(text, kind)) footnotes.push({ row: number, text });
+    // No total or signature has a negation. In a register, each row would then need its own tick.
+    const isDenial = kind === "proposal" && number > lastNumber && negation.test(text);
+    if (isNote || isDenial || continuesLast || hintsAtRefusal(text, kind)) footnotes.push({ row: number, text });
   }
 
   // A bare "Ghi chú:" only heads the lines below it, and an unused "II. Đã thu hồi" has no rows.
-  const lastNumber = Math.max(0, ...names.keys());
   const isUnusedSection = ({ row, text }: Footnote) => row > lastNumber && sectionNumber.test(text);
   return footnotes.filter((one) => /\p{L}/u.test(one.text.replace(footnoteStart, "")) && !isUnusedSection(one));
 }
