@@ -4,11 +4,8 @@ import { InvalidFile } from "../inspection/invalid-file.ts";
 import type { ZipEntry } from "../inspection/zip-entries.ts";
 import { parseAddress } from "./read-sheet.ts";
 import { copyCellText, streamXml } from "./stream-xml.ts";
-import { LongCell, type TableBudget } from "./table-limits.ts";
+import { LongCell, maxComments, type TableBudget, TooManyComments } from "./table-limits.ts";
 import { createRunCollector, joinRuns, type RichText } from "./text-runs.ts";
-
-/** Each may be searched for every name of a list. */
-const maxComments = 5_000;
 
 /** Reads the comments on a sheet's cells. Excel stores a copy of each threaded comment among them. */
 export async function readComments(
@@ -43,8 +40,7 @@ export async function readComments(
         authors.push(copyCellText(text));
       }
       if (name === "comment") comments.push(buildComment(address, runs.take(), author));
-      if (Math.max(authors.length, comments.length) > maxComments)
-        throw new InvalidFile("decompression-bomb", "comments");
+      if (Math.max(authors.length, comments.length) > maxComments) throw new TooManyComments();
     },
   });
   return comments;

@@ -2,7 +2,7 @@ import type { SpreadsheetReader, TableSearch } from "#functions/ports/documents.
 import { InvalidFile } from "../inspection/invalid-file.ts";
 import { readCsv } from "./read-csv.ts";
 import { readWorkbook } from "./read-workbook.ts";
-import { createTableBudget, LongCell, maxTableRows } from "./table-limits.ts";
+import { createTableBudget, LongCell, maxTableRows, TooManyComments } from "./table-limits.ts";
 
 /** The OLE signature of pre-2007 and encrypted spreadsheets. */
 const oleSignature = Buffer.from("d0cf11e0a1b11ae1", "hex");
@@ -25,6 +25,7 @@ export const readSpreadsheet: SpreadsheetReader = async (file, search = anyTable
     return "outcome" in table ? table : { outcome: "read", ...table, name: "", hiddenSheets: [], otherSheets: [] };
   } catch (error) {
     if (error instanceof LongCell) return { outcome: "long-cell", row: error.row };
+    if (error instanceof TooManyComments) return { outcome: "comments" };
     if (!(error instanceof InvalidFile)) throw error;
     if (error.reason === "encrypted") return { outcome: "password" };
     if (error.reason === "interrupted") return { outcome: "interrupted" };

@@ -9,14 +9,25 @@ export const maxTableRows = 62_000;
 const maxItems = 2_000_000;
 const maxCharacters = 30_000_000;
 
-/** Thrown for a cell or comment that no spreadsheet program writes, and that would take seconds to read as a name. */
-export class LongCell extends Error {
-  override readonly name = "LongCell";
+/**
+ * Thrown for a cell or comment that no spreadsheet program writes, and that would take seconds to read as a name. It is
+ * an `InvalidFile`, because any other error in a compressed part counts as damage.
+ */
+export class LongCell extends InvalidFile {
   readonly row: number;
 
   constructor(row: number) {
-    super(`Row ${row} has a text of more than ${maxCellChars} characters`);
+    super("decompression-bomb", "text");
     this.row = row;
+  }
+}
+
+/** Each may be searched for every name of a list. */
+export const maxComments = 5_000;
+
+export class TooManyComments extends InvalidFile {
+  constructor() {
+    super("decompression-bomb", "comments");
   }
 }
 

@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
 import { writeWorkbook } from "#functions/adapters/spreadsheets/write-workbook.ts";
 import { cellText } from "#functions/platform/pure/tables/cells.ts";
+import { editPart } from "#test/functions/platform/tables/upload-table.ts";
 
 const read = async (file: Uint8Array | string) => {
   const outcome = await readSpreadsheet(typeof file === "string" ? strToU8(file) : file);
@@ -121,6 +122,26 @@ describe("an uploaded spreadsheet", () => {
   ])("may have cells of 32,767 characters in %s, and names the row of a longer one", async (_what, makeFile) => {
     expect(await readSpreadsheet(makeFile("a".repeat(32_767)))).toMatchObject({ outcome: "read" });
     expect(await readSpreadsheet(makeFile("a".repeat(32_768)))).toEqual({ outcome: "long-cell", row: 2 });
+  });
+
+  describe("with comments", () => {
+    const search = { score: () => 1, helpSheets: [], maxRows: 10, readsComments: true };
+    function readWithComments(text: string, count: number) {
+      const file = writeXlsx(buildWorkbook({ B3: { t: "s", v: "An", c: [{ a: "Lan", t: text }] } }));
+      const repeated = editPart(file, "xl/comments1.xml", /<comment .*<\/comment>/su, "$&".repeat(count));
+      return readSpreadsheet(repeated, search);
+    }
+
+    it("may have 32,767 characters in one, and names the row of a longer one", async () => {
+      const text = "a".repeat(32_767);
+      expect(await readWithComments(text, 1)).toMatchObject({ comments: [{ row: 3, column: 1, text }] });
+      expect(await readWithComments(`${text}a`, 1)).toEqual({ outcome: "long-cell", row: 3 });
+    });
+
+    it("may have 5,000 on a sheet, and says so if there are more", async () => {
+      expect(await readWithComments("a", 5_000)).toHaveProperty("comments.length", 5_000);
+      expect(await readWithComments("a", 5_001)).toEqual({ outcome: "comments" });
+    });
   });
 
   it.each([
