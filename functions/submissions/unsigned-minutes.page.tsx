@@ -1,9 +1,15 @@
+import type { UnfinishedPaper } from "#functions/nominations/documents/pages/list.rules.ts";
 import { describeMissing } from "#functions/nominations/documents/pages/places.messages.ts";
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { answerMessages } from "./answers/answers.messages.ts";
-import type { UnsignedBallot } from "./draw/load-bloc-rankings.ts";
+
+export type UnsignedBallot = NonNullable<ProvinceSubmission["ballots"]>[number] & {
+  /** Set if only some pages of its signed minutes are there. */
+  readonly unfinished?: UnfinishedPaper;
+};
 
 export type UnsignedMinutesProps = { readonly unsignedBallots: readonly UnsignedBallot[] | undefined };
 

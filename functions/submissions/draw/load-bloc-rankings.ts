@@ -1,8 +1,4 @@
-import {
-  findUnfinishedPaper,
-  pagesOf,
-  type UnfinishedPaper,
-} from "#functions/nominations/documents/pages/list.rules.ts";
+import { findUnfinishedPaper, pagesOf } from "#functions/nominations/documents/pages/list.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
@@ -12,6 +8,7 @@ import { sessionEndTime } from "#schemas/rules/votes/rounds.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { parseIdKind } from "#schemas/values/id-kind.ts";
+import type { UnsignedBallot } from "../unsigned-minutes.page.tsx";
 import type { BlocRanking } from "./printed-order.rules.ts";
 
 type RankingDeps = Pick<Deps, "nominations" | "registry" | "sessions">;
@@ -44,11 +41,6 @@ export const listBallots = (rankings: readonly BlocRanking[]): Ballots =>
   [...new Map(rankings.map(({ voteId, bloc }) => [voteId, bloc]))]
     .filter(([id]) => parseIdKind(id) === "session")
     .map(([sessionId, bloc]) => ({ sessionId, bloc }));
-
-export type UnsignedBallot = Ballots[number] & {
-  /** Set if only some pages of its signed minutes are there. */
-  readonly unfinished?: UnfinishedPaper;
-};
 
 /** Loads the ballots of a submission whose signed minutes are not uploaded, or lack pages. A meeting has them whole. */
 export async function loadUnsignedBallots(

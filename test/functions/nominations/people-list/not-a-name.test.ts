@@ -9,5 +9,7 @@ it("refuses a number, a placeholder or a numbered name as a nominee", async () =
   const rows = names.map((nomineeName, index) => ({ ...aPerson(index), nomineeName }));
   const page = await peopleListDriver(deps).upload("hoa", rows);
   expect(page.status).toBe(422);
-  expect(page.html.match(/Chỉ ghi họ và tên/gu)).toHaveLength(4);
+  expect(page.html.match(/Chỉ ghi họ và tên/gu)).toHaveLength(1);
+  expect(page.text).toContain("12345 · N/A · ? · 1. Y Blôk Êban");
+  expect(page.text).not.toContain("H’Yến Niê");
 });
