@@ -16,7 +16,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { prepareCorrection, spreadCorrectedNumber } from "./correction/confirm-correction.ts";
 import { findEntrySeat, summariseEntry } from "./earlier-award.rules.ts";
 import { earlierAwardMail } from "./earlier-awards.mails.ts";
-import { findRecordedDuplicate, markIfInRegistryFile } from "./load-entries.ts";
+import { findRecordedDuplicate, loadUnitScopes, markIfInRegistryFile } from "./load-entries.ts";
 import { findNextInLine } from "./paper-lines.ts";
 import { markVoidedGrant } from "./void-grant.ts";
 
@@ -61,13 +61,14 @@ export async function recordMove(
   const mails = recipients
     .filter(({ id }) => id !== viewer.person.id)
     .map((to) => earlierAwardMail(next, scope.unit, to, deps.publicUrl));
+  const nextInLine = correction?.nextInLine ?? (await findNextInLine(deps, entry));
 
   await deps.earlierAwards.save(next, {
     actor,
     correction: correction?.effects,
     facts: { name: summariseEntry(next, scope.unit), organisation: entry.organisationId, ...explanation },
     mails,
-    nextInLine: correction?.nextInLine ?? (await findNextInLine(deps, entry)),
+    nextInLine,
     precondition: async () => {
       if (action === "confirm" && (await isDuplicate(deps, entry)))
         throw new StaleWrite(`The award of entry ${entry.id} was just recorded`);
@@ -75,10 +76,17 @@ export async function recordMove(
   });
 
   await escalateEntry(deps, scope, next);
+  if (nextInLine) await escalateNextInLine(deps, nextInLine);
   await markVoidedGrant(deps, next);
   await spreadCorrectedNumber(deps, next);
   await deps.mailer.send(...mails, ...(correction?.effects.dossier?.mails ?? []));
   if ([entry.state, state].includes("confirmed")) await refreshUnitConcerns(deps, [entry.organisationId]);
+}
+
+/** A paper's last waiting line is often the reviewer's own, which only the desk may confirm. */
+async function escalateNextInLine(deps: RecordDeps, entry: EarlierAward): Promise<void> {
+  const scope = (await loadUnitScopes(deps, [entry])).get(entry.organisationId);
+  if (scope) await escalateEntry(deps, scope, entry);
 }
 
 export async function isDuplicate(deps: RecordDeps, entry: EarlierAward): Promise<boolean> {
