@@ -24,8 +24,9 @@ export const formerNameMessages = defineMessages({
       `Tên mới “${name}” đã có khen thưởng: ${list}. Nếu đó là của người hoặc tập thể khác, bấm “Sửa lại” để kiểm tra tên mới.`,
     newName: {
       question: (name: string, position: string) =>
-        `Người này có chức vụ ${position}. Tên mới “${name}” đã có khen thưởng với chức vụ khác. Đó có phải một người khác trùng tên không?`,
-      awards: (list: string) => `Khen thưởng đã có: ${list}.`,
+        `Người này có chức vụ ${position}. Tên mới “${name}” đã có khen thưởng hoặc hồ sơ với chức vụ khác. Đó có phải một người khác trùng tên không?`,
+      awards: (list: string) => `Khen thưởng và hồ sơ mang tên này: ${list}.`,
+      awaited: "đang đề nghị",
       own: "Không, chỉ là một người",
       another: "Có, là hai người trùng tên",
       hints: {
@@ -73,8 +74,9 @@ export const formerNameMessages = defineMessages({
       `The new name “${name}” already has awards: ${list}. If they are somebody else’s, go back and check the new name.`,
     newName: {
       question: (name, position) =>
-        `This awardee’s post is ${position}. The new name “${name}” has awards under another post. Is that another person of the same name?`,
-      awards: (list) => `Those awards: ${list}.`,
+        `This awardee’s post is ${position}. The new name “${name}” has awards or dossiers under another post. Is that another person of the same name?`,
+      awards: (list) => `Awards and dossiers in that name: ${list}.`,
+      awaited: "not yet decided",
       own: "No, it is one person",
       another: "Yes, two people have this name",
       hints: {

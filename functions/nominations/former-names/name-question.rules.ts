@@ -1,5 +1,6 @@
 import type { FieldDefinition } from "#functions/platform/forms/field-types.rules.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
+import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { type FormerName, type NameAnswerFacts, NameOwner } from "#schemas/nominations/former-name.ts";
 import type { Nominee } from "#schemas/nominations/nomination.ts";
 import type { Language } from "#schemas/primitives.ts";
@@ -7,7 +8,7 @@ import type { PastAward } from "#schemas/registry/registry.ts";
 import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { isKnownByName, mayBeAnothersName } from "#schemas/rules/former-names.rules.ts";
-import { pastAwardTitle } from "../eligibility/past-awards.rules.ts";
+import { awardTitle, pastAwardTitle } from "../eligibility/past-awards.rules.ts";
 import { formerNameMessages } from "./former-names.messages.ts";
 
 /** Asks whether the name that a correction replaces is another person's or team's. */
@@ -17,7 +18,7 @@ export type NameQuestion = Pick<Nominee, "kind" | "name"> & {
   readonly unitNames: readonly string[];
 };
 
-/** Asks whether a person's new name, which has awards under another post, is one person's or two. */
+/** Asks whether a person's new name, which is on record under another post, is one person's or two. */
 export type NewNameQuestion = {
   readonly name: string;
   readonly position: string;
@@ -25,6 +26,8 @@ export type NewNameQuestion = {
   readonly mark: string;
   /** The name's awards, each with its post if that is known. */
   readonly held: readonly { readonly award: PastAward; readonly position: string | undefined }[];
+  /** The name's open dossiers. */
+  readonly awaited: readonly { readonly award: AwardCode; readonly position: string | undefined }[];
 };
 
 /** `former` has the replaced name. `correctedId` is the dossier or the entry of the award that is corrected. */
@@ -70,11 +73,13 @@ export function newNameOwnerField(
   question: NewNameQuestion | undefined,
 ): FieldDefinition<NameOwner | undefined> {
   const texts = formerNameMessages[language].newName;
-  const { name = "", position = "", held = [] } = question ?? {};
-  const awards = held.map(({ award, position: post }) => {
-    const details = [award.year, ...(post === undefined ? [] : [post])];
-    return `${pastAwardTitle(award, language)} (${details.join(", ")})`;
-  });
+  const { name = "", position = "", held = [], awaited = [] } = question ?? {};
+  const describe = (title: string, when: number | string, post: string | undefined) =>
+    post === undefined ? `${title} (${when})` : `${title} (${when}, ${post})`;
+  const awards = [
+    ...held.map((one) => describe(pastAwardTitle(one.award, language), one.award.year, one.position)),
+    ...awaited.map((one) => describe(awardTitle(one.award, language), texts.awaited, one.position)),
+  ];
   const choice = field.choice({
     label: texts.question(name, position),
     hint: texts.awards(awards.join("; ")),
