@@ -8,6 +8,8 @@ import { Id, NonNegativeInt } from "../primitives.ts";
 export const SignedMinutes = z.object({
   sessionId: Id,
   pages: NonNegativeInt,
+  /** Absent if a release before data format 22 wrote last. Only the files can tell then. */
+  hasGap: z.boolean().optional(),
   version: NonNegativeInt,
 });
 export type SignedMinutes = z.infer<typeof SignedMinutes>;

@@ -47,13 +47,22 @@ export async function loadUnsignedBallots(
   { sessions }: Pick<Deps, "sessions">,
   { ballots = [] }: Pick<ProvinceSubmission, "ballots">,
 ): Promise<UnsignedBallot[]> {
-  const minutes = await Promise.all(ballots.map(({ sessionId }) => sessions.listMeetingFiles(sessionId)));
-  return ballots.flatMap((ballot, index) => {
-    const files = minutes[index] ?? [];
-    if (pagesOf(files, "minutes").length === 0) return [ballot];
-    const unfinished = findUnfinishedPaper(files, "minutes");
-    return unfinished ? [{ ...ballot, unfinished }] : [];
-  });
+  const unsigned = await Promise.all(ballots.map((ballot) => findUnsignedBallot(sessions, ballot)));
+  return unsigned.filter((ballot) => ballot !== undefined);
+}
+
+/** The summaries of all ballots share one request, but the files of each take a query. */
+async function findUnsignedBallot(
+  sessions: Deps["sessions"],
+  ballot: Ballots[number],
+): Promise<UnsignedBallot | undefined> {
+  const { pages, hasGap } = await sessions.findSignedMinutes(ballot.sessionId);
+  if (hasGap === false) return pages === 0 ? ballot : undefined;
+
+  const files = await sessions.listMeetingFiles(ballot.sessionId);
+  if (pagesOf(files, "minutes").length === 0) return ballot;
+  const unfinished = findUnfinishedPaper(files, "minutes");
+  return unfinished && { ...ballot, unfinished };
 }
 
 async function loadVote({ registry, sessions }: RankingDeps, { year }: Pick<Season, "year">, id: Id) {
