@@ -37,11 +37,14 @@ const aSeason = (kind: Season["kind"], year: number, opens: string, closes = ope
   closes,
 });
 const january = aSeason("annual", 2026, "2027-01-08");
+const winter = aSeason("annual", 2026, "2026-11-02", "2027-01-31");
 const lastJune = aSeason("thematic", 2026, "2026-06-01", "2026-06-30");
 
 it.each<[string, string, Season[], string | undefined]>([
   ["the first season", "2027-01-08", [], undefined],
   ["last year's annual season", "2027-01-08", [aSeason("annual", 2026, "2026-10-01"), lastJune], "annual-2026"],
+  ["a thematic season in a winter's intake", "2027-01-08", [winter], "thematic"],
+  ["the next winter's season in the autumn", "2027-09-01", [winter], "annual-2026"],
   ["the first annual season", "2027-01-08", [aSeason("ad-hoc", 2027, "2027-01-04")], undefined],
   ["a thematic season after January's annual one", "2027-01-08", [january], "thematic"],
   ["last year's thematic season", "2027-01-08", [january, lastJune], "thematic-2026"],
