@@ -121,7 +121,7 @@ describe("a report across a merger of provinces from two clusters", () => {
     ["after", after],
   ])("counts each award under one cluster in every period, %s the sweep moves the members", (_, clusters) => {
     const counts = (part: "H1" | "H2" | "year") =>
-      Object.fromEntries(report(part, clusters).clusters.map(({ name = "", collectives }) => [name, collectives]));
+      Object.fromEntries(report(part, clusters).clusters.map(({ name, collectives }) => [name, collectives]));
     expect(counts("H1")).toEqual({ "Tây Nguyên": 1, "Duyên hải": 2 });
     expect(counts("H2")).toEqual({ "Duyên hải": 4 });
     expect(counts("year")).toEqual({ "Tây Nguyên": 1, "Duyên hải": 6 });
