@@ -10,7 +10,10 @@ const margin = 1.1;
 
 type Cost = { readonly items: number; readonly presses: number; readonly cpuSeconds: number };
 
-/** Measures the pages and presses with which a second person confirms the corrected number of a decision. */
+/**
+ * Measures the pages and presses with which a second person confirms the corrected number of a decision. Its reads may
+ * grow only in proportion to its names.
+ */
 export async function measureRenumbering(): Promise<Figure[]> {
   const usual = await measure(usualNames);
   const most = await measure(mostNames);
