@@ -48,6 +48,7 @@ export function createCoverage() {
       work: split(Object.keys(workLabels.vi), (kind) => work.has(kind)),
       disturbances: split(disturbanceNames, (name) => disturbances.has(name)),
       waysBack: split(waysBack, (name) => usedWays.has(name)),
+      /** An officer mostly accepts the letter and minutes that a draft offers from another dossier. */
       reusedPapers: split(ReusableSlot.options, (slot) => reusedSlots.has(slot)),
       /** The statuses of the routes that only ever refused. */
       refused: Object.fromEntries(

@@ -15,7 +15,8 @@ const maxTimeoutSeconds = 365 * 86_400;
 
 /**
  * Plans a workflow timeout for each stage of a dossier that is submitted now. Nobody knows yet when a stage will open,
- * so its timeout covers the longest punctual wait. The sweep serves a deadline that comes first.
+ * so its timeout covers the longest punctual wait. The sweep serves a deadline that comes first. A correction has the
+ * timeout of the stage that returned the dossier.
  */
 export function planTimeouts(route: readonly StageName[], season: SeasonDates, now: Instant): PlannedStage[] {
   return route.map((name) => {
