@@ -14,6 +14,7 @@ import type { WorkTable } from "../work-table.ts";
 const CopyRow = z.looseObject({ PK: z.string(), SK: z.string(), personId: z.string().optional() });
 type CopyRow = z.infer<typeof CopyRow>;
 
+/** The index lags, so an erasure may miss a copy that was written in the last second. */
 export const listCopies = (table: WorkTable, email: string): Promise<CopyRow[]> =>
   table.queryAllLagging(CopyRow, {
     index: "byQueue",
