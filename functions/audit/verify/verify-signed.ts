@@ -10,14 +10,12 @@ import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { listDifferences } from "../checks/differences.rules.ts";
 import { tryRead } from "./read-records.ts";
 
-type NumberAndDate = Pick<Decision, "number" | "date">;
-
 /** Compares a decision's record with the data embedded in its signed PDF. */
 export async function verifyAgainstSignedFile(
   deps: SignedFileDeps & Pick<Deps, "decisions" | "signedCopies">,
   decision: Decision,
 ): Promise<readonly VerificationCheck[]> {
-  const { number, date }: NumberAndDate = decision;
+  const { number, date } = decision;
   if (number === undefined || date === undefined || decision.state === "numbered") return [];
 
   const checked =

@@ -5,7 +5,7 @@ import type { DecisionCancellation } from "#schemas/decision-cancellation.ts";
 import type { Amendment, Decision } from "#schemas/decision.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { SeasonKind } from "#schemas/registry/registry.ts";
-import { type NumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";
+import type { DecisionNumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { formatOfficialDate } from "#schemas/values/dates.ts";
 import { decisionDetailMessages } from "../record/decision.messages.ts";
@@ -14,13 +14,16 @@ import { decisionDetailMessages } from "../record/decision.messages.ts";
  * Formats the full citation used in official documents:
  * `Quyết định số 05/QĐ-LMHTXVN ngày 08 tháng 5 năm 2019 của Chủ tịch …`.
  */
-export function formatFullCitation({ number, date }: NumberAndDate, { award }: Pick<Decision, "award">): string {
+export function formatFullCitation(
+  { number, date }: DecisionNumberAndDate,
+  { award }: Pick<Decision, "award">,
+): string {
   const { decidedBy } = signingBodies[getAward(award).signedFor];
   return `Quyết định số ${formatDecisionNumber(number)} ${formatOfficialDate(date)} của ${decidedBy}`;
 }
 
 /** Nghị định 30/2020/NĐ-CP asks for one full citation of a document, and elsewhere only for its kind and number. */
-export const formatBriefCitation = ({ number }: NumberAndDate): string =>
+export const formatBriefCitation = ({ number }: DecisionNumberAndDate): string =>
   `Quyết định số ${formatDecisionNumber(number)}`;
 
 /** Returns the Vietnamese subject line of a decision, whether it grants awards or amends another decision. */

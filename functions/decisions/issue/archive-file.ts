@@ -1,10 +1,9 @@
 import type { Deps } from "#functions/ports/deps.ts";
 import type { IssuedFile } from "#schemas/decision.ts";
-import type { DecisionNumber, Id, Instant, LocalDate } from "#schemas/primitives.ts";
+import type { Id, Instant } from "#schemas/primitives.ts";
+import type { DecisionNumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { decisionArchiveFolder } from "../archive/signed-file.ts";
-
-type NumberAndDate = { readonly number: DecisionNumber; readonly date: LocalDate };
 
 /**
  * Archives the file in its number's folder. An amendment is also copied to the original's folder, so that it can be
@@ -12,11 +11,11 @@ type NumberAndDate = { readonly number: DecisionNumber; readonly date: LocalDate
  */
 export async function archiveFile(
   { archive }: Pick<Deps, "archive">,
-  decision: NumberAndDate & { readonly id: Id; readonly amends?: NumberAndDate | undefined },
+  decision: DecisionNumberAndDate & { readonly id: Id; readonly amends?: DecisionNumberAndDate | undefined },
   bytes: Uint8Array,
   retainUntil: Instant,
 ): Promise<IssuedFile> {
-  const archiveKey = ({ number, date }: NumberAndDate) =>
+  const archiveKey = ({ number, date }: DecisionNumberAndDate) =>
     `${decisionArchiveFolder(number, yearOf(date))}/${decision.id}.pdf`;
 
   if (decision.amends) await archive.saveIfAbsent(archiveKey(decision.amends), bytes, retainUntil);

@@ -6,6 +6,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { NumberInYear } from "#schemas/documents/produced-document.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import type { DecisionNumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { formatDecisionNumber, padDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
@@ -13,12 +14,10 @@ import { decisionLabel } from "../document/decision-names.rules.ts";
 import { lostDecisionMessages } from "./lost-decisions.messages.ts";
 import type { RepeatedDecision } from "./repeated-awardees.rules.ts";
 
-type NumberAndDate = Pick<RepeatedDecision, "date" | "number">;
-
 /** What a restore means for a draft that may be signed. */
 export type RestoreFindings = {
   /** The number and date that the draft had before the restore, and gets back. */
-  readonly regained?: NumberAndDate;
+  readonly regained?: DecisionNumberAndDate;
   readonly lostNumbers?: readonly NumberInYear[];
 };
 
@@ -73,7 +72,7 @@ export function RestoreNotice({
   );
 }
 
-const citeDecision = ({ number, date }: NumberAndDate, language: Language): string =>
+const citeDecision = ({ number, date }: DecisionNumberAndDate, language: Language): string =>
   lostDecisionMessages[language].decision(formatDecisionNumber(number), formatShortDate(date));
 
 function listNames({ awardees }: RepeatedDecision, language: Language): string {

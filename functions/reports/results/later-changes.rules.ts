@@ -2,7 +2,7 @@ import type { Amendment, DecisionReference } from "#schemas/decision.ts";
 import type { LocalDate } from "#schemas/primitives.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import type { GrantSum } from "#schemas/report-sums.ts";
-import type { NumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";
+import type { DecisionNumberAndDate } from "#schemas/rules/decisions/decision-citation.rules.ts";
 import { compareDecisionNumbers } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
 import { firstDayOfPeriod, lastDayOfPeriod, type ResultsPeriod } from "./period.rules.ts";
@@ -12,7 +12,7 @@ export type LaterChange =
   | {
       readonly kind: "amendment";
       readonly date: LocalDate;
-      readonly by: NumberAndDate;
+      readonly by: DecisionNumberAndDate;
       readonly amends: Amendment;
     }
   | {
