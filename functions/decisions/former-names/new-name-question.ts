@@ -1,3 +1,4 @@
+import type { UnitAwards } from "#functions/nominations/eligibility/past-awards.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
 import type { NominationSummary, Nominee } from "#schemas/nominations/nomination.ts";
@@ -6,7 +7,6 @@ import { selectNomineeHistory } from "#schemas/rules/award-history.rules.ts";
 import { printedNominee } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import { isSameName } from "#schemas/values/normalise-text.ts";
-import type { UnitAwards } from "../eligibility/past-awards.rules.ts";
 import type { NewNameQuestion } from "./name-question.rules.ts";
 
 /** A unit's awards, and its dossiers that may still win one of the Alliance. */
