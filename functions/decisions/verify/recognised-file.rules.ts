@@ -28,12 +28,14 @@ export function judgeCertificates(
   const count = holders.length;
   if (!paper) return { count, status: "unconfirmed" };
   if (certificateHeadline(paper.record.award).award !== award) return { count, status: "unlisted" };
+
   const awards = listSignedAwards(paper, amendedBy, undefined);
   const changes = amendedBy.flatMap((amendment) => amendment.changes);
   const statuses = holders.map(({ name, about = "", rollNumber }): CertificateStatus => {
     // A roll number such as `05.02/2023` holds the position in the decision's list.
     const line = awards[Number(/\.(\d+)\//u.exec(rollNumber)?.[1]) - 1];
     if (!line) return "unlisted";
+
     const { nominee, amendedLine = {}, revokedBy } = line.row;
     const renames = changes.filter((c) => c.nominationId === line.nominationId && c.part === "name");
     const signedNames = [nominee, ...renames.map(({ to }) => to)];
@@ -43,6 +45,7 @@ export function judgeCertificates(
       ? "current"
       : "corrected";
   });
+
   const status = certificateStatuses.find((candidate) => statuses.includes(candidate));
   return { count, status: status ?? "unlisted" };
 }
