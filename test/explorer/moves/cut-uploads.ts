@@ -16,8 +16,12 @@ const isReplacement = (form: Form) => findKey(form).endsWith("/replace/all");
 
 const hasGap = ({ main }: Page) => main.querySelector("[data-unfinished]") !== null;
 
-/** Lists the files that the page shows as parts of their papers. */
-const listPages = ({ main }: Page) => main.querySelectorAll(".file-what > a").map(({ textContent }) => textContent);
+/** Lists the files that the page shows as parts of their papers. The form that files a blank paper repeats one. */
+const listPages = ({ main }: Page) =>
+  main
+    .querySelectorAll(".file-what > a")
+    .filter((link) => !link.closest("form"))
+    .map(({ textContent }) => textContent);
 
 const listValues = ({ controls }: Form, field: string) => controls.find(({ name }) => name === field)?.values ?? [];
 

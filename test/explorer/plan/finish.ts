@@ -10,7 +10,7 @@ import { currentRoles, seatHolders, successorOf } from "../world/directory.ts";
 import { needsLink } from "../world/routes.ts";
 import type { World } from "../world/world.ts";
 import { correctedScore, visit } from "./scenes.ts";
-import { isFutileDraft, loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
+import { endGoneAdministrator, isFutileDraft, loseHolder, markUnfitDossier, planAwardRefusal } from "./setbacks.ts";
 import { askOperator, meetInSmallClusters, remedyStalls } from "./stalls.ts";
 import { listWaiting } from "./waiting.ts";
 
@@ -119,6 +119,7 @@ async function* doTasks(
         continue;
       }
       if (kind === "score") yield { ...task, goal: "/nominations/{id}/correct-score", fields: correctedScore };
+      if (kind === "unanswerableRefusal" && idleRounds > 2) yield* endGoneAdministrator(world);
       if (kind === "bloc") yield* endWithoutBloc(world, person.id);
       if (kind === "dispatch") {
         if (idleRounds > 2) yield* endSecondProposals(world, person.id);

@@ -83,3 +83,14 @@ export function* planAwardRefusal(world: World, task: Extract<Move, { move: "tas
     if (!isSettled() && personId !== world.setbacks.gone?.id)
       yield visit(personId, `/nominations/${unfitId}`, refusing);
 }
+
+/** A head could only add a successor. Until the old seat ends, nobody else may withdraw a refusal that she proposed. */
+export function* endGoneAdministrator(world: World): Generator<Move> {
+  const administrators = currentRoles(world).filter(isAdministrator);
+  const gone = administrators.find(({ personId }) => personId === world.setbacks.gone?.id);
+  const successor = administrators.find((one) => one !== gone);
+  if (!gone || !successor) return;
+
+  const fields = { from: [gone.personId], reason: ["Quản trị viên đã nghỉ việc (mẫu)."] };
+  yield send(successor.personId, `/registry/roles/${national}/administrator/end`, fields);
+}
