@@ -65,7 +65,7 @@ async function readMinutes() {
   return buildMinutes({ ...known, session, chair, leaderId: "lm-lam-dong", publicUrl: "https://suyton.example" });
 }
 
-it("names in the second round whoever the member table does not show as voting", async () => {
+it("names in the second round each voter whom the member table does not show as voting", async () => {
   const { rounds } = await readMinutes();
   const named = rounds.map((round) =>
     JSON.stringify(round)
