@@ -76,8 +76,8 @@ export function checkSigner({ approval }: Decision, { events }: SeatLog, signing
   );
   return [
     {
-      checked: `Signer: ${approval.name} held the signing seat on ${day}, according to the log of roles.`,
-      differences: held ? [] : [`${approval.personId} did not hold the seat according to the log`],
+      checked: `Signer: ${approval.name} held the signing role on ${day}, according to the log of roles.`,
+      differences: held ? [] : [`${approval.personId} did not hold the role according to the log`],
     },
   ];
 }

@@ -52,6 +52,6 @@ describe("tampering with a deciding role", () => {
       const approval = item["approval"] as object;
       return { ...item, approval: { ...approval, personId: "admin" } };
     });
-    expect(await season.findDifferences()).toContain("admin did not hold the seat according to the log");
+    expect(await season.findDifferences()).toContain("admin did not hold the role according to the log");
   });
 });
