@@ -2,8 +2,8 @@ import * as z from "zod";
 import { Id, NonNegativeInt } from "../primitives.ts";
 
 /**
- * Counts the pages of a session's signed minutes, and guards their writes. It is stored apart from the session, which no longer changes
- * once it is announced. Version 0 before the first upload.
+ * Counts the pages of a session's signed minutes, and guards their writes. It is stored apart from the session, which
+ * no longer changes once it is announced. Version 0 before the first upload.
  */
 export const SignedMinutes = z.object({
   sessionId: Id,
