@@ -11,6 +11,9 @@ type KeyPrefixes = {
   readonly SK?: string;
 };
 
+/** Several prefixes select the rows that match any of them, in one scan. */
+type RowSelection = KeyPrefixes | readonly KeyPrefixes[];
+
 type Fold<Row, State> = {
   /** The state is stored with the cursor, as compressed JSON in a row of at most 400 KB. */
   readonly state: z.ZodType<State>;
@@ -27,12 +30,12 @@ export type MigrationScanner = {
   /** A page is finished when the loop asks for the next, so collect nothing across pages. */
   readonly pages: <Schema extends z.ZodType>(
     schema: Schema,
-    prefixes: KeyPrefixes,
+    prefixes: RowSelection,
   ) => AsyncIterable<readonly z.output<Schema>[]>;
   /** For a result that depends on all matching rows. */
   readonly fold: <Schema extends z.ZodType, State>(
     schema: Schema,
-    prefixes: KeyPrefixes,
+    prefixes: RowSelection,
     fold: Fold<z.output<Schema>, State>,
   ) => Promise<void>;
 };
@@ -48,7 +51,7 @@ export function tableScanner(TableName: string): TableScanner {
 
   async function* readPages<Schema extends z.ZodType>(
     schema: Schema,
-    { PK, SK }: KeyPrefixes,
+    prefixes: RowSelection,
     after: ScanPosition["after"],
   ) {
     let next = after;
@@ -56,8 +59,7 @@ export function tableScanner(TableName: string): TableScanner {
       const scan = {
         TableName,
         ConsistentRead: true,
-        FilterExpression: `begins_with(PK, :pk)${SK ? " AND begins_with(SK, :sk)" : ""}`,
-        ExpressionAttributeValues: { ":pk": PK, ...(SK && { ":sk": SK }) },
+        ...buildFilter(prefixes),
         ExclusiveStartKey: next,
         Limit: scanPageRows,
       };
@@ -105,6 +107,18 @@ export function tableScanner(TableName: string): TableScanner {
         },
       };
     },
+  };
+}
+
+function buildFilter(selection: RowSelection) {
+  const alternatives = [selection].flat().map(({ PK, SK }, index) => ({
+    condition: `begins_with(PK, :pk${index})${SK ? ` AND begins_with(SK, :sk${index})` : ""}`,
+    values: { [`:pk${index}`]: PK, ...(SK && { [`:sk${index}`]: SK }) },
+  }));
+  return {
+    // AND binds more tightly than OR.
+    FilterExpression: alternatives.map(({ condition }) => condition).join(" OR "),
+    ExpressionAttributeValues: Object.fromEntries(alternatives.flatMap(({ values }) => Object.entries(values))),
   };
 }
 

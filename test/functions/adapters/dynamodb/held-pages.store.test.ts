@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import * as z from "zod";
 import { keys, sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { listHeldPages } from "#functions/adapters/dynamodb/migrations/papers/list-held-pages.ts";
@@ -8,7 +8,7 @@ import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { listRefusals, placesOf } from "#functions/nominations/documents/pages/list.rules.ts";
 import { listWaysBack } from "#functions/nominations/documents/pages/ways-back.rules.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
-import type { DossierFile } from "#schemas/files/dossier.ts";
+import { DossierFile } from "#schemas/files/dossier.ts";
 import { isMissingFile } from "#schemas/files/placeholder.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
 import { anAcceptedFile } from "#test/support/a-nomination.ts";
@@ -17,9 +17,18 @@ import { scanFromStart } from "#test/support/scan-from-start.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof storedFixture>>;
+let restore: () => void;
 let dossierCount = 0;
+const operations: string[] = [];
 beforeAll(async () => {
-  deps = await storedFixture();
+  deps = await storedFixture(undefined, (database) => (operation, input) => {
+    operations.push(operation);
+    return database(operation, input);
+  });
+  restore = deps.keep();
+});
+beforeEach(() => {
+  restore();
 });
 afterAll(() => deps.close());
 
@@ -132,6 +141,38 @@ describe("an unfinished upload becomes its paper's list, before the lists that i
     const { lists } = await paper.migrate();
     expect(lists[0].split(" ")).toHaveLength(120);
   });
+});
+
+describe("the requests", () => {
+  async function countRequests(operation: string): Promise<number> {
+    await storePaper(pagesOfBatch(2, 10, held));
+    operations.length = 0;
+    await listHeldPages({ table: dynamoWorkTable(localConfig.tables.work), scanner: scanFromStart() });
+    return operations.filter((name) => name === operation).length;
+  }
+
+  it("are one scan for all kinds of owner", async () => {
+    expect(await countRequests("Scan")).toBe(1);
+  });
+
+  it("are one query for all pages of a paper", async () => {
+    expect(await countRequests("Query")).toBe(1);
+  });
+});
+
+it.each([
+  ["NOMINATION#", "FILE#"],
+  ["NOMINATION#", "ANSWER-FILE#"],
+  ["PEOPLE-LIST#", "FILE#"],
+  ["SUBMISSION#", "FILE#"],
+  ["BLOC-MEETING#", "FILE#"],
+])("a paper under %s and %s gets its placeholder", async (owner, prefix) => {
+  const table = dynamoWorkTable(localConfig.tables.work);
+  const [partition, page] = [owner + anId("n", 1), aPage("a", [2, 0, 2], held)];
+  await table.write([{ put: { PK: partition, SK: prefix + page.id, ...page } }]);
+
+  await listHeldPages({ table, scanner: scanFromStart() });
+  expect((await table.queryAll(DossierFile, { partition, prefix })).map(nameOf).toSorted()).toEqual(["_", "a"]);
 });
 
 describe("after a rollback", () => {

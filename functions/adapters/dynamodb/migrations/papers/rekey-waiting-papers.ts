@@ -1,11 +1,10 @@
 import { chooseFirstInLine } from "#schemas/earlier-awards/award-list.rules.ts";
-import { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
+import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import { listGrantedEntries } from "#schemas/submissions/submission-answer.ts";
 import { dynamoEarlierAwards } from "../../awards/dynamo-earlier-awards.ts";
 import { dynamoSubmissions } from "../../nominations/dynamo-submissions.ts";
-import { AnyRow } from "../list-awards.ts";
 import type { MigrationContext } from "../to-format-2.ts";
-import { keyWaitingAwards } from "./key-waiting-awards.ts";
+import { scanWaitingAwards, writeQueueKeys } from "./key-waiting-awards.ts";
 
 type Context = Pick<MigrationContext, "clock" | "scanner" | "table">;
 
@@ -14,16 +13,15 @@ type Context = Pick<MigrationContext, "clock" | "scanner" | "table">;
  * even if it was the reviewer's own.
  */
 export async function rekeyWaitingPapers(context: Context): Promise<void> {
-  for await (const page of context.scanner.pages(AnyRow, { PK: "ORG#", SK: "AWARD-ENTRY#" })) {
-    // A damaged entry must not stop the upgrade. Nobody can confirm it.
-    const entries = page.flatMap((row) => EarlierAward.safeParse(row).data ?? []);
-    for (const entry of entries) await chooseFirstLineAgain(context, entry);
+  for await (const waiting of scanWaitingAwards(context.scanner)) {
+    // The keys come first, because a new choice outdates the scanned entries, and saves their keys itself.
+    await writeQueueKeys(context.table, waiting);
+    for (const entry of waiting) await chooseFirstLineAgain(context, entry);
   }
-  await keyWaitingAwards(context);
 }
 
-async function chooseFirstLineAgain({ clock, table }: Context, { id, state, source }: EarlierAward): Promise<void> {
-  if (state !== "waiting" || !source?.isFirst) return;
+async function chooseFirstLineAgain({ clock, table }: Context, { id, source }: EarlierAward): Promise<void> {
+  if (!source?.isFirst) return;
 
   const submissions = dynamoSubmissions(table);
   const [submission, answer] = await Promise.all([
