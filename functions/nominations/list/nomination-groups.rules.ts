@@ -4,7 +4,7 @@ import type { Id } from "#schemas/primitives.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { submittedListId } from "../people-list/people-list.rules.ts";
-import type { DraftBar } from "../submit/submit-work.rules.ts";
+import type { SubmitBar } from "../submit/submit-work.rules.ts";
 
 /** An organisation's nominations, grouped by whether they need its action. */
 export type NominationGroups = {
@@ -14,8 +14,8 @@ export type NominationGroups = {
   readonly ended: readonly ListedNomination[];
 };
 
-/** By id, the drafts on which work would be in vain, and why. */
-export type IdleDrafts = ReadonlyMap<Id, DraftBar | "alreadyHeld">;
+/** By id, the drafts and returned dossiers on which work would be in vain, and why. */
+export type IdleDossiers = ReadonlyMap<Id, SubmitBar | "alreadyHeld">;
 
 type DisplayedState = ListedNomination["state"] | "no-place" | "pressed";
 
@@ -25,24 +25,22 @@ export function displayedState(nomination: ListedNomination): DisplayedState {
   return lacksPlace(nomination) ? "no-place" : state;
 }
 
-/** Groups and sorts an organisation's nominations into to do, under way and ended. Idle drafts count as ended. */
+/** Groups and sorts an organisation's nominations into to do, under way and ended. Idle ones count as ended. */
 export function groupNominations(
   nominations: readonly ListedNomination[],
-  idleDrafts: IdleDrafts = new Map(),
+  idleDossiers: IdleDossiers = new Map(),
 ): NominationGroups {
+  const isIdle = ({ id }: ListedNomination) => idleDossiers.has(id);
   const inStates = (...states: readonly DisplayedState[]) =>
-    nominations.filter((nomination) => states.includes(displayedState(nomination)));
-  const isIdle = ({ id }: ListedNomination) => idleDrafts.has(id);
+    nominations.filter((nomination) => !isIdle(nomination) && states.includes(displayedState(nomination)));
   const newestFirst = (a: ListedNomination, b: ListedNomination) => (a.updatedAt > b.updatedAt ? -1 : 1);
   return {
     toDo: [
       ...inStates("returned").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
-      ...inStates("draft")
-        .filter((draft) => !isIdle(draft))
-        .sort(newestFirst),
+      ...inStates("draft").sort(newestFirst),
     ],
     underWay: inStates("in-stage", "no-place", "pressed").sort((a, b) => ((a.due ?? "9") < (b.due ?? "9") ? -1 : 1)),
-    ended: [...inStates("closed"), ...inStates("draft").filter(isIdle)].sort(newestFirst),
+    ended: [...inStates("closed"), ...nominations.filter(isIdle)].sort(newestFirst),
   };
 }
 
