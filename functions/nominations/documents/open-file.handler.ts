@@ -2,7 +2,7 @@ import * as providers from "#functions/adapters/providers.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
-import { findOwnerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { findAuthorSeat } from "#functions/platform/pure/permissions.ts";
 import type { Reply } from "#functions/platform/reply.ts";
 import { fileReply } from "#functions/serving/http/file-reply.ts";
 import { page, type SignedInRequest } from "#functions/serving/page.ts";
@@ -46,7 +46,7 @@ export async function openFile(
       return redirectToSubmittedFile(deps, { dossier, files: versionFiles, reference }, file.id);
   }
 
-  const isAuthor = (findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination)) !== undefined;
+  const isAuthor = findAuthorSeat(viewer, nomination) !== undefined;
   const isShownInDraft =
     nomination.dossierVersion === 0 && listPagesForReaders(allFiles, undefined).some(({ id }) => id === file.id);
   if (!isAuthor && !isShownInDraft)

@@ -1,5 +1,5 @@
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { findOwnerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { findAuthorSeat } from "#functions/platform/pure/permissions.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Instant } from "#schemas/primitives.ts";
@@ -65,7 +65,7 @@ export const askAuthors = (nomination: ListedNomination) => ({
     { role: "officer", organisationId: nomination.ownerId } as const,
     ...(nomination.writing ? [{ personId: nomination.writing.personId }] : []),
   ],
-  mayAct: (viewer: Viewer) => (findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination)) !== undefined,
+  mayAct: (viewer: Viewer) => findAuthorSeat(viewer, nomination) !== undefined,
   href: routes.nomination(nomination.id),
   listHref: routes.nominations(),
 });

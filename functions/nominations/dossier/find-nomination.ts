@@ -1,6 +1,6 @@
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { canReadNomination, findOwnerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { canReadNomination, findAuthorSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { Id } from "#schemas/primitives.ts";
@@ -60,7 +60,7 @@ export async function loadNominationForAuthor(
   id: string | undefined,
 ): Promise<{ readonly nomination: Nomination; readonly seat: PersonRole }> {
   const nomination = await loadNomination(deps, id);
-  const seat = findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination);
+  const seat = findAuthorSeat(viewer, nomination);
   if (!seat) throw new NotFound(`The viewer is neither an officer nor the writer of nomination ${nomination.id}`);
   return { nomination, seat };
 }

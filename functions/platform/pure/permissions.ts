@@ -29,6 +29,12 @@ export const findWriterSeat = (
   { writing, allianceId }: Pick<Nomination, "allianceId" | "writing">,
 ) => (writing && viewer?.person.id === writing.personId ? findAllianceManagerSeat(viewer, allianceId) : undefined);
 
+/** Returns the seat in which the viewer prepares a nomination: as an officer of its unit, or else as its writer. */
+export const findAuthorSeat = (
+  viewer: Viewer | undefined,
+  nomination: Pick<Nomination, "allianceId" | "ownerId" | "writing">,
+) => findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination);
+
 /** Whether a manager of the unit's province may start a dossier on its behalf. Its own officer writes as the unit. */
 export function mayWriteForUnit(viewer: Viewer | undefined, unit: Organisation): boolean {
   const isOwnOfficer = findViewerSeat(viewer, ["officer"], unit.id) !== undefined;
