@@ -14,11 +14,15 @@ const dependencies = [...workDependencies, providers.random];
 export async function showHome(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {
   const { pageContext, query } = request;
   const { viewer } = pageContext;
-  const [view, openSeasons] = viewer
-    ? await Promise.all([loadHome(deps, viewer, pageContext, query), loadOpenSeasons(deps, viewer)])
-    : [undefined, []];
-  if (view && view.viewer.seats.length + view.rows.length > 0)
-    return htmlReply(pageContext, TasksPage, { ...view, openSeasons });
+  if (viewer) {
+    const [view, openSeasons] = await Promise.all([
+      loadHome(deps, viewer, pageContext, query),
+      loadOpenSeasons(deps, viewer),
+    ]);
+    const hasSeatOrTask = view.viewer.seats.length > 0 || view.rows.length > 0;
+    if (hasSeatOrTask) return htmlReply(pageContext, TasksPage, { ...view, openSeasons });
+  }
+
   return withBrowserCookie(request, deps.random, await htmlReply(pageContext, HomePage, {}));
 }
 
