@@ -32,6 +32,9 @@ export type RefreshDeps = Pick<Deps, "clock" | "nominations" | "registry">;
 
 type NoteChange = Pick<NominationChange, "after" | "exclusive">;
 
+/** Most notes need only reads by key, and one request takes 100 keys. */
+const notesBatchSize = 100;
+
 /** Returns the nominations with `noted` as the records stand now. Writes nothing. */
 export async function withCurrentNotes(deps: RefreshDeps, nominations: readonly Nomination[]): Promise<Nomination[]> {
   return (await buildNoteChanges(deps, nominations)).map(({ after }) => after);
@@ -47,10 +50,11 @@ async function buildNoteChanges(deps: RefreshDeps, nominations: readonly Nominat
     loadUnitContexts(deps, nominations),
   ]);
 
-  return mapInBatches(nominations, (nomination) => {
+  const build = (nomination: Nomination) => {
     const unitAwards = awardsByUnit.get(nomination.nominee.organisationId) ?? { awards: [], names: [] };
     return buildNoteChange(deps, nomination, unitAwards, contextOf);
-  });
+  };
+  return mapInBatches(nominations, build, notesBatchSize);
 }
 
 async function buildNoteChange(
