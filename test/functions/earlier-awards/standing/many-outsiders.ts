@@ -1,10 +1,11 @@
+import { vi } from "vitest";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { countItems } from "#test/support/read-meter.ts";
 import { createProvinceWorld } from "./province-world.ts";
 
-/** Files a decision on so many outsiders, and counts the items that the presses read which confirm them all. */
-export async function confirmOutsiders(count: number): Promise<number> {
+/** Files a decision on so many outsiders and confirms them all. Counts the items read and the texts normalised. */
+export async function confirmOutsiders(count: number): Promise<{ items: number; normalisations: number }> {
   let itemCount = 0;
   const meter: DatabaseInterceptor = (database) => async (operation, input) => {
     const answer = await database(operation, input);
@@ -12,6 +13,7 @@ export async function confirmOutsiders(count: number): Promise<number> {
     return answer;
   };
   const { deps, fileList, findEntryId, answer } = await createProvinceWorld(meter);
+  const normalise = vi.spyOn(String.prototype, "normalize");
 
   try {
     const lines = Array.from(
@@ -22,14 +24,16 @@ export async function confirmOutsiders(count: number): Promise<number> {
     const press = () => withRequestCache(() => answer("desk", id, "confirm", { together: "yes" }));
 
     const before = itemCount;
+    normalise.mockClear();
     let reply = await press();
     while (reply.headers?.["location"]?.includes("said=more")) reply = await press();
-    const items = itemCount - before;
+    const cost = { items: itemCount - before, normalisations: normalise.mock.calls.length };
 
     const awards = await deps.registry.listPastAwards("lm-kon-tum");
     if (awards.length !== count) throw new Error(`${awards.length} of ${count} outsiders were confirmed`);
-    return items;
+    return cost;
   } finally {
+    normalise.mockRestore();
     await deps.close();
   }
 }
