@@ -17,8 +17,11 @@ export type RouteMatch<Route> =
  */
 export function createMatcher<Route extends RoutePattern>(routes: readonly Route[]) {
   const ranked = routes
-    .map((route) => ({ route, segments: parsePattern(route.path) }))
-    .sort((a, b) => Number(rank(a.segments) > rank(b.segments)) - Number(rank(a.segments) < rank(b.segments)));
+    .map((route) => {
+      const segments = parsePattern(route.path);
+      return { route, segments, rank: segments.map(rankSegment).join("") };
+    })
+    .sort((a, b) => Number(a.rank > b.rank) - Number(a.rank < b.rank));
 
   return (method: string, path: readonly string[]): RouteMatch<Route> => {
     const accepted = [method === "HEAD" ? "GET" : method, "ANY"];
@@ -57,11 +60,7 @@ export const parameterName = (segment: string): string | undefined => /^\{(.+?)\
 /** Whether a segment or a whole pattern ends in a greedy parameter. */
 export const isGreedy = (pattern: string | undefined): boolean => pattern?.endsWith("+}") ?? false;
 
-/** One digit for each segment. The pattern whose digits sort first wins. */
-function rank(segments: readonly string[]): string {
-  return segments.map(rankSegment).join("");
-}
-
+/** The pattern whose digits sort first wins. */
 function rankSegment(segment: string): string {
   if (isGreedy(segment)) return "2";
   return parameterName(segment) ? "1" : "0";

@@ -33,21 +33,22 @@ const wordPattern = /(?<gap>[^\p{L}\p{M}\p{N}?]*)(?<written>[\p{L}\p{M}\p{N}?]+)
 
 function splitPost(post: string): PostWord[] {
   const matches = [...post.replaceAll("&", " và ").matchAll(wordPattern)].map(({ groups }) => ({ ...groups }));
-  return matches.map(({ gap = "", written = "" }, index) => {
-    const previous = normaliseForSearch(matches[index - 1]?.["written"] ?? "");
+  const words = matches.map(({ gap = "", written = "" }) => ({ gap, written, letters: normaliseForSearch(written) }));
+  return words.map(({ gap, written, letters }, index) => {
+    const previous = words[index - 1]?.letters ?? "";
     return {
       text: normaliseForMatch(written),
-      letters: normaliseForSearch(written),
-      isInitials: isInitials(written),
+      letters,
+      isInitials: isInitials(written, letters),
       opensClause: ["", "kiem", "va", "la"].includes(previous) || /[,;:(/\p{Pd}]/u.test(gap),
     };
   });
 }
 
 /** "UBND" and "gđ" are initials. "GIÁM" and "Pleiku" are not. */
-function isInitials(written: string): boolean {
+function isInitials(written: string, letters: string): boolean {
   const isCapitals = /^\p{Lu}+$/u.test(written) && !isVietnameseSyllable(written);
-  return isCapitals || /^[^aeiouy?\d]+$/u.test(normaliseForSearch(written));
+  return isCapitals || /^[^aeiouy?\d]+$/u.test(letters);
 }
 
 /** A cooperative's name has both ways to write its kind. */
