@@ -5,7 +5,7 @@ import { withEnteredAward } from "#functions/nominations/eligibility/declared-aw
 import { confirmedDocuments, removeConfirmedDocuments } from "#functions/nominations/letters/report-documents.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Viewer } from "#functions/platform/pure/page-context.ts";
-import { actorFromSeat, findOwnerSeat, findWriterSeat } from "#functions/platform/pure/permissions.ts";
+import { actorFromSeat, findAuthorSeat } from "#functions/platform/pure/permissions.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { toPastAward } from "#schemas/earlier-awards/earlier-award.rules.ts";
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
@@ -49,7 +49,7 @@ export async function addToDossier(
   const nomination = await deps.nominations.find(nominationId);
   if (nomination?.nominee.organisationId !== entry.organisationId) return false;
 
-  const seat = findOwnerSeat(viewer, nomination) ?? findWriterSeat(viewer, nomination);
+  const seat = findAuthorSeat(viewer, nomination);
   const [award] = selectNomineeHistory(nomination.nominee, [toPastAward(entry)], unitNames);
   if (!seat || !award) return false;
 

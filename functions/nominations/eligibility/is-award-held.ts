@@ -3,6 +3,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { awardScope, buildAwardClaim, holdsAward } from "#schemas/rules/award-claims.rules.ts";
+import { lineageNames } from "#schemas/rules/award-history.rules.ts";
 import { awardStanding } from "#schemas/rules/award-standing.rules.ts";
 import { findAwardInScope, selectOwnAwards } from "#schemas/rules/same-award.rules.ts";
 import type { DossierRecord } from "#schemas/work/work-records.ts";
@@ -28,7 +29,7 @@ export async function findHeldAward(
     holder && claim.isRival(holder) && holdsAward(holder, award) && awardStanding(holder).state === "held";
   if (isHeldByDossier) return { citation: holder.decisionNumber, href: findDossierHref(holder, nomination) };
 
-  const own = selectOwnAwards(nominee, records, [owner.name, ...(owner.calledBefore ?? [])]);
+  const own = selectOwnAwards(nominee, records, lineageNames([owner]));
   const record = findAwardInScope(award, season, own);
   return record && { citation: record.citation, href: findRecordHref(record) };
 }
