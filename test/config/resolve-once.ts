@@ -1,6 +1,7 @@
 /*
  * Node resolves every import again, and Vitest reports each one to its main process, although most lead to a module
- * that is already loaded. This hook answers all but the first import of a module from memory.
+ * that is already loaded. This hook answers all but the first import of a module from memory. The hook that is
+ * registered last runs first, so this one is loaded by the setup file, after Vitest's own.
  */
 
 import { registerHooks, type ResolveFnOutput, type ResolveHookSync } from "node:module";
@@ -25,4 +26,5 @@ function findModuleKey(specifier: string, importer = ""): string | undefined {
   return findReplacementClient(specifier, importer) ?? specifier;
 }
 
-registerHooks({ resolve });
+// Watch mode must hear of every import, to know which tests a change affects.
+if (process.env["VITEST_MODE"] === "RUN") registerHooks({ resolve });
