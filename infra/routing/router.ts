@@ -60,7 +60,7 @@ export const parameterName = (segment: string): string | undefined => /^\{(.+?)\
 /** Whether a segment or a whole pattern ends in a greedy parameter. */
 export const isGreedy = (pattern: string | undefined): boolean => pattern?.endsWith("+}") ?? false;
 
-/** The pattern whose digits sort first wins. */
+/** Gives a segment one digit. A route's rank joins its segments' digits, and the rank that sorts first wins. */
 function rankSegment(segment: string): string {
   if (isGreedy(segment)) return "2";
   return parameterName(segment) ? "1" : "0";

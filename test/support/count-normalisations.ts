@@ -1,15 +1,11 @@
 import { vi } from "vitest";
 
-/**
- * Counts how often `run` normalises a text. Cleaning or comparing a user's text always does, so the
- * count measures a reader's work without a clock.
- */
+/** Cleaning or comparing a user's text always normalises it, so the calls measure a reader's work without a clock. */
+export const spyOnNormalising = () => vi.spyOn(String.prototype, "normalize");
+
+/** Counts how often `run` normalises a text. */
 export const countNormalisations = (run: () => unknown): number => {
-  const spy = vi.spyOn(String.prototype, "normalize");
-  try {
-    run();
-    return spy.mock.calls.length;
-  } finally {
-    spy.mockRestore();
-  }
+  using spy = spyOnNormalising();
+  run();
+  return spy.mock.calls.length;
 };

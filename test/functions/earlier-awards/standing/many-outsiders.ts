@@ -1,5 +1,5 @@
-import { vi } from "vitest";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
+import { spyOnNormalising } from "#test/support/count-normalisations.ts";
 import type { DatabaseInterceptor } from "#test/support/embedded-stores.ts";
 import { countItems } from "#test/support/read-meter.ts";
 import { createProvinceWorld } from "./province-world.ts";
@@ -13,7 +13,6 @@ export async function confirmOutsiders(count: number): Promise<{ items: number; 
     return answer;
   };
   const { deps, fileList, findEntryId, answer } = await createProvinceWorld(meter);
-  const normalise = vi.spyOn(String.prototype, "normalize");
 
   try {
     const lines = Array.from(
@@ -24,7 +23,7 @@ export async function confirmOutsiders(count: number): Promise<{ items: number; 
     const press = () => withRequestCache(() => answer("desk", id, "confirm", { together: "yes" }));
 
     const before = itemCount;
-    normalise.mockClear();
+    using normalise = spyOnNormalising();
     let reply = await press();
     while (reply.headers?.["location"]?.includes("said=more")) reply = await press();
     const cost = { items: itemCount - before, normalisations: normalise.mock.calls.length };
@@ -33,7 +32,6 @@ export async function confirmOutsiders(count: number): Promise<{ items: number; 
     if (awards.length !== count) throw new Error(`${awards.length} of ${count} outsiders were confirmed`);
     return cost;
   } finally {
-    normalise.mockRestore();
     await deps.close();
   }
 }
