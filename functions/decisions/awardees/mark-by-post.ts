@@ -11,11 +11,11 @@ import { isSameName } from "#schemas/values/normalise-text.ts";
 type AnsweredMark = { readonly organisationId: string; readonly name: string; readonly mark: string };
 
 /**
- * The answer that two people bear a corrected name marks only the corrected title. Her other title may come from a
+ * The answer that two people bear a corrected name marks only the corrected award. Her other title may come from a
  * dossier that was begun before, without a mark. This gives it hers if it has her post, or she would be paid for both.
  */
 export async function loadTitlesMarkedByPost(
-  { decisions }: Pick<Deps, "decisions">,
+  deps: Pick<Deps, "decisions">,
   decision: Decision,
   titles: readonly PastAward[],
 ): Promise<PastAward[]> {
@@ -28,8 +28,7 @@ export async function loadTitlesMarkedByPost(
   const marked = await mapInBatches(
     titles.filter((title) => listMarks(title).length > 0),
     async (title) => {
-      const grantId = title.dossier?.decisionId ?? decision.id;
-      const post = findPost(grantId === decision.id ? decision : await decisions.find(grantId), title);
+      const post = await loadPost(deps, decision, title);
       return [title, listMarks(title).find((mark) => isSamePosition(mark, post))] as const;
     },
   );
@@ -46,7 +45,14 @@ function listAnsweredMark(title: PastAward): AnsweredMark[] {
 const isUnmarked = (title: PastAward): boolean =>
   title.namesake === undefined && findNewNameAnswer(title.formerNames, getPresentRowName(title)) === undefined;
 
-function findPost(grant: Decision | undefined, { dossier }: PastAward): string | undefined {
+/** Loads the post that an award's decision states today. `decision` is already loaded, and may be a draft. */
+export async function loadPost(
+  { decisions }: Pick<Deps, "decisions">,
+  decision: Decision,
+  { dossier }: PastAward,
+): Promise<string | undefined> {
+  const grantId = dossier?.decisionId ?? decision.id;
+  const grant = grantId === decision.id ? decision : await decisions.find(grantId);
   const awardee = grant?.awardees.find(({ nominationId }) => nominationId === dossier?.id);
   if (!grant || !awardee) return undefined;
   return findAmendedLine(grant, awardee.nominationId)?.kind?.to ?? awardee.nominee.position;
