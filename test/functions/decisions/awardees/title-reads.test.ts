@@ -33,3 +33,9 @@ it("reads the holders of each title once for a season's workbook, also without t
   const titles = listRows.mock.calls.map(([, award]) => award);
   expect(titles.toSorted()).toEqual(["FIGHTER_BASE", "WORKER_ADV"]);
 });
+
+it("reads another decision once for the posts of all its awardees, also without the request's cache", async () => {
+  using find = vi.spyOn(world.deps.decisions, "find");
+  await loadYearTitles(world.deps, ofSixUnits, ofSixUnits.awardees);
+  expect(find).toHaveBeenCalledOnce();
+});
