@@ -24,6 +24,8 @@ export async function loadTitlesMarkedByPost(loadPost: PostLoader, { rows, units
     rows.filter((row) => listAnswer(row).length > 0),
     ({ organisationId }) => organisationId,
   );
+  if (answered.size === 0) return [...rows];
+
   const listAnswers = (row: PastAward) =>
     listJoinedUnitIds(row.organisationId, units)
       .flatMap((id) => answered.get(id) ?? [])
