@@ -3,7 +3,9 @@ import { uploadsOfPart } from "#functions/nominations/dispatch/submission-files.
 import { buildSubmissionReference } from "#functions/nominations/dispatch/submission-reference.rules.ts";
 import { saveEdit } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { completeDispatch } from "#functions/nominations/stages/complete-dispatch.ts";
+import { StaleWrite } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
+import { invalidateRequestCache } from "#functions/platform/request-cache.ts";
 import { retryOnConflict } from "#functions/platform/retry-on-conflict.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
@@ -29,7 +31,25 @@ type SentSubmission = {
 const listNominationIds = ({ entries }: ProvinceSubmission) =>
   entries.flatMap(({ nominationId }) => nominationId ?? []);
 
+/**
+ * Finds what keeps a drawn paper from being issued. Throws `StaleWrite` if the paper has changed meanwhile: the first
+ * request of a double click moves the dossiers on, and the second must not call the paper outdated for that.
+ */
 export async function findConflict(
+  deps: FinishDeps,
+  submission: ProvinceSubmission,
+): Promise<IssueProblem | undefined> {
+  const problem = await checkNumberAndDossiers(deps, submission);
+  if (!problem) return undefined;
+
+  invalidateRequestCache(false);
+  const latest = await deps.submissions.find(submission.id);
+  if (latest?.version !== submission.version)
+    throw new StaleWrite(`Submission ${submission.id} changed while it was being checked`);
+  return problem;
+}
+
+async function checkNumberAndDossiers(
   deps: FinishDeps,
   submission: ProvinceSubmission,
 ): Promise<IssueProblem | undefined> {

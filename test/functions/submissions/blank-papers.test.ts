@@ -16,7 +16,7 @@ import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { cutOff, sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
-import { withoutWrites } from "#test/support/refusals.ts";
+import { loseRace, withoutWrites } from "#test/support/refusals.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { type SubmissionFixture, submissionFixture } from "./submission-fixture.ts";
 
@@ -309,6 +309,20 @@ describe("two filings at once", () => {
     expect(await find(first)).toMatchObject({ state: "issued", number: "47a" });
     expect(await find(second)).toEqual(before);
     expect(readContent(before.certificateSheets!)).toMatchObject({ number: null });
+  });
+
+  it.each([
+    ["submissions", "listFiles"],
+    ["submissions", "isNumberTaken"],
+    ["nominations", "findMany"],
+    ["nominations", "findCurrentStages"],
+  ] as const)("takes a double click as a repeat, if the first click is done before %s.%s", async (port, method) => {
+    const id = await drawSignedProposal();
+    await deps.uploadScan(id, "submission-letter");
+    passThreeDays();
+
+    const click = () => file(id);
+    expect((await loseRace(deps, [deps[port], method], click, click)).status).toBe(303);
   });
 
   it("keeps the first number of one paper, also on its certificates, and leaves the other free", async () => {
