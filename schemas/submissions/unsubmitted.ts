@@ -29,5 +29,6 @@ export const UnsubmittedNomination = Nomination.pick({
   merit: true,
   dossierVersion: true,
   createdAt: true,
+  noted: true,
 });
 export type UnsubmittedNomination = z.infer<typeof UnsubmittedNomination>;

@@ -1,5 +1,6 @@
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { ReportedNomination } from "#schemas/nominations/reported-nomination.ts";
+import { isDuplicate } from "#schemas/rules/blocks.rules.ts";
 import { canBeSubmitted, UnsubmittedNomination } from "#schemas/submissions/unsubmitted.ts";
 import { indexPartitions } from "./index-partitions.ts";
 import { keys } from "./keys.ts";
@@ -11,12 +12,18 @@ import type { TableWrite } from "./table-writes.ts";
  * Returns what a report row holds while its nomination awaits a submission. The nomination's own item has no index left
  * for that list.
  */
-export const buildUnsubmittedFields = (nomination: Nomination) =>
-  canBeSubmitted(nomination) && {
+export function buildUnsubmittedFields(nomination: Nomination) {
+  if (!canBeSubmitted(nomination)) return undefined;
+
+  // A page reads hundreds of these rows, and needs only one of the notes.
+  const { noted: _noted, ...fields } = UnsubmittedNomination.parse(nomination);
+  return {
     placePK: indexPartitions.placeOfUnsubmitted(nomination.allianceId),
     placeSK: `${nomination.createdAt}#${nomination.id}`,
-    ...UnsubmittedNomination.parse(nomination),
+    ...fields,
+    ...(isDuplicate(nomination) && { noted: [{ kind: "duplicate" }] }),
   };
+}
 
 const buildListFields = (nomination: Nomination) => ({
   ...buildUnsubmittedFields(nomination),
