@@ -29,6 +29,7 @@ export const UnsubmittedNomination = Nomination.pick({
   merit: true,
   dossierVersion: true,
   createdAt: true,
+  // Only the mark of a duplicate. A row from before format 22 lacks it, so its form ticks the dossier and refuses it.
   noted: true,
 });
 export type UnsubmittedNomination = z.infer<typeof UnsubmittedNomination>;
