@@ -16,19 +16,26 @@ const isReplacement = (form: Form) => findKey(form).endsWith("/replace/all");
 
 const hasGap = ({ main }: Page) => main.querySelector("[data-unfinished]") !== null;
 
-/** Lists the files that the page shows as parts of their papers. The form that files a blank paper repeats one. */
-const listPages = ({ main }: Page) =>
+/**
+ * Lists the files that the page shows as parts of their papers. The form that files a blank paper repeats one, and an
+ * answer's files have no link.
+ */
+const listPages = ({ main }: Pick<Page, "main">) =>
   main
-    .querySelectorAll(".file-what > a")
-    .filter((link) => !link.closest("form"))
+    .querySelectorAll(".file-what > a, .file-what > .as-typed")
+    .filter((name) => !name.closest("form"))
     .map(({ textContent }) => textContent);
 
 const listValues = ({ controls }: Form, field: string) => controls.find(({ name }) => name === field)?.values ?? [];
 
-/** Finds the form that brings back a list or a gap, and that an earlier view of the page did not have. */
-function findNewWayBack(page: Page, earlier: Page): Form | undefined {
+/**
+ * Finds the form that brings back a list or a gap, and that an earlier view of the page did not have. It must be in the
+ * paper of the files that arrived, because room that is freed in a full dossier gives other papers their buttons too.
+ */
+function findNewWayBack(page: Page, earlier: Page, [first = ""]: readonly string[]): Form | undefined {
+  const paper = page.main.querySelectorAll("[data-paper]").find((main) => listPages({ main }).includes(first));
   const known = readForms(earlier).flatMap((form) => listValues(form, "restore"));
-  return readForms(page).find((form) => listValues(form, "restore").some((id) => !known.includes(id)));
+  return paper && readForms(page, paper).find((form) => listValues(form, "restore").some((id) => !known.includes(id)));
 }
 
 /** Lists the forms on which the script lets somebody choose three files. Few replace a paper, so those come alone. */
@@ -138,11 +145,11 @@ const isGenerated = (name: string) => generatedSlots.some((slot) => generatedFil
 /** Ends a gap, and returns the pages that must then be shown. */
 type Ending = (cut: Cut) => Promise<readonly string[]>;
 
-const listEndings = ({ before, after }: Cut): Ending[] => [
+const listEndings = ({ before, after, arrived }: Cut): Ending[] => [
   fillGap,
   dropGap,
   fillDroppedGap,
-  ...(findNewWayBack(after, before) ? [bringBack, replaceWhole] : []),
+  ...(findNewWayBack(after, before, arrived) ? [bringBack, replaceWhole] : []),
 ];
 
 async function fillGap({ after, arrived, keyEnding, send, reopen, fail }: Cut) {
@@ -165,14 +172,14 @@ async function dropGap({ after, press, fail }: Cut) {
 
 async function fillDroppedGap(cut: Cut) {
   await dropGap(cut);
-  const wayBack = findNewWayBack(await cut.reopen(), cut.after);
+  const wayBack = findNewWayBack(await cut.reopen(), cut.after, cut.arrived);
   if (wayBack) await cut.press(wayBack);
   else cut.fail("cannot take back a dropped gap");
   return fillGap(cut);
 }
 
-async function bringBack({ before, after, press }: Cut) {
-  await press(findNewWayBack(after, before)!);
+async function bringBack({ before, after, arrived, press }: Cut) {
+  await press(findNewWayBack(after, before, arrived)!);
   return listPages(before);
 }
 
