@@ -11,8 +11,9 @@ export type ProvinceOffice = { readonly allianceId: string; readonly isServedAlo
  * Returns the year that forms and checklists offer for seasons, clusters and blocs: that of the current annual season,
  * or else the calendar's. Without `province`, it answers for the national office.
  *
- * From January to March, an office with no season yet gets the year before, whose awards are decided then. Other
- * offices do not, because their January pledges need the new year's clusters.
+ * From January to March, an office with no season yet gets the year before, whose awards are decided then. So does a
+ * province that has yet to hold that year's season. Other offices do not, because their January pledges need the new
+ * year's clusters.
  */
 export async function suggestAwardYear(
   { registry }: Pick<Deps, "registry">,
@@ -21,8 +22,10 @@ export async function suggestAwardYear(
 ): Promise<number> {
   const thisYear = yearOf(today);
   const seasons = await registry.listSeasons(province?.allianceId);
-  if (seasons.length > 0) return findCurrentAnnualSeason(seasons, today)?.year ?? thisYear;
-  if (today > `${thisYear}-03-31`) return thisYear;
+  const current = findCurrentAnnualSeason(seasons, today);
+  if (current) return current.year;
+  if (seasons.length > 0) return province ? suggestFurtherYear(seasons, today) : thisYear;
+  if (!isFirstQuarter(today)) return thisYear;
 
   const [hasPreparedLastYear, hasPreparedThisYear] = await Promise.all([
     hasPrepared({ registry }, thisYear - 1, province),
@@ -30,6 +33,16 @@ export async function suggestAwardYear(
   ]);
   return hasPreparedThisYear && !hasPreparedLastYear ? thisYear : thisYear - 1;
 }
+
+/** A province's further season is for this year. Early in the year it is for the last, if that is its next annual one. */
+export function suggestFurtherYear(seasons: readonly Pick<Season, "kind" | "year">[], today: LocalDate): number {
+  const thisYear = yearOf(today);
+  const annualYears = seasons.filter(({ kind }) => kind === "annual").map(({ year }) => year);
+  const isLastYearNext = Math.max(...annualYears) === thisYear - 2;
+  return isFirstQuarter(today) && isLastYearNext ? thisYear - 1 : thisYear;
+}
+
+const isFirstQuarter = (day: LocalDate): boolean => day <= `${yearOf(day)}-03-31`;
 
 /** Clusters and blocs vote after their season has closed, often in the next year. */
 const daysOfVotingAfterClosing = 120;
