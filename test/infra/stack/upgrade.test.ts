@@ -43,6 +43,7 @@ const oneStepReleases = [
   "c31de4e1",
   "4ef3bcd4",
   "248caf88",
+  "ea0a8ec3",
 ];
 const oneDeployment = { obstacles: [] };
 
