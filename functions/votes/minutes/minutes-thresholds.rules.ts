@@ -1,12 +1,14 @@
 import { awardNameOn } from "#schemas/catalogue/award-names.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { Session, SessionResult } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { finalResults } from "../results/results.rules.ts";
+import { type PublishedResult, publishedResults } from "../results/secrecy.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { describeBasis, describeFailing } from "../session/describe-rule.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
+import { keepsOlderWording } from "./minutes-wording.rules.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 
 /** Describes each award's passing threshold and its source, worked out for every membership base that was used. */
@@ -41,13 +43,21 @@ function needsFailingRule(session: Session): boolean {
 function describeAwardThreshold(session: Session, award: AwardCode): string[] {
   const { passing, citation, unconfirmed, ranking } = sessionRule(session, award, toLocalDate(session.opensAt));
   const confirmed = citation !== undefined && unconfirmed === undefined;
-  const numbers = session.results.flatMap(({ round, candidates }) =>
-    candidates
-      .filter((item) => item.award === award && item.basis > 0)
-      .map(({ needed, basis }) => (round > 1 && ranking ? messages.neededToRank : messages.needed(needed, basis))),
+  const numbers = session.results.flatMap((result) =>
+    publishedResults(session, result)
+      .filter((item) => item.award === award && item.basis > 0 && statesVotesNeeded(session, result, item))
+      .map(({ needed, basis }) =>
+        result.round > 1 && ranking ? messages.neededToRank : messages.needed(needed, basis),
+      ),
   );
   const parts = [...(confirmed ? [`${formatShare(passing)}${messages.by(citation)}`] : []), ...new Set(numbers)];
   return parts.length === 0 ? [] : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
+}
+
+/** No number of votes would have won in a round without a quorum, or for a nominee with too few ballots. */
+export function statesVotesNeeded(session: Session, { quorate }: SessionResult, nominee: PublishedResult): boolean {
+  const hasTooFewBallots = nominee.why === "no-quorum" && !nominee.isFailedBySilence;
+  return (quorate && !hasTooFewBallots) || keepsOlderWording(session);
 }
 
 export function formatShare(passing: VoteRule["passing"]): string {

@@ -24,11 +24,12 @@ it.each([
 });
 
 it.each([
-  ["tỉnh Kon Tum", "Cờ thi đua của UBND tỉnh"],
-  ["thành phố Cần Thơ", "Cờ thi đua của UBND thành phố"],
-])("proposes an award in the minutes of a bloc of %s as %s", (locality, proposal) => {
-  const entry = { nominationId: "n-1", name: "HTX Pô Kô", award: "FLAG_PROVINCE", rank: 1, isEntered: true } as const;
-  expect(buildResultTable([entry], [], `Liên minh HTX ${locality}`).rows[0]?.at(-1)).toBe(proposal);
+  ["tỉnh Kon Tum", ["Cờ thi đua của UBND tỉnh", "Bằng khen của UBND tỉnh"]],
+  ["thành phố Cần Thơ", ["Cờ thi đua của UBND thành phố", "Bằng khen của UBND thành phố"]],
+])("proposes the awards in the minutes of a bloc of %s as %j, not with a screen's words", (locality, proposals) => {
+  const flag = { nominationId: "n-1", name: "HTX Pô Kô", award: "FLAG_PROVINCE", rank: 1, isEntered: true } as const;
+  const { rows } = buildResultTable([flag, { ...flag, rank: 2, runnerUp: true }], [], `Liên minh HTX ${locality}`);
+  expect(rows.map((row) => row.at(-1))).toEqual(proposals);
 });
 
 const nominee = { kind: "collective", organisationId: "htx-po-ko" };
