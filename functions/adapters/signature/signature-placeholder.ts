@@ -74,6 +74,10 @@ const getSignatureFields = ({ catalog, context }: PDFDocument): PDFDict[] =>
     .map((entry) => context.lookup(entry, PDFDict))
     .filter((field) => field.get(PDFName.of("FT")) === PDFName.of("Sig"));
 
+/**
+ * The product signs a PDF once. For a second signature this must change: adding its field rewrites the first page's list
+ * of contents, which the first signature forbids.
+ */
 function addSignatureField(document: PDFDocument, order: number): PDFDict {
   const { context, catalog } = document;
   const page = document.getPage(0);
