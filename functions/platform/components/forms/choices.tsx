@@ -19,6 +19,8 @@ type Props = FieldProps & {
     readonly more?: Child;
   }[];
   readonly value?: string | undefined;
+  /** What the question is about, if that is too long for its hint. */
+  readonly subjects?: Child;
   /** Lays out options in a row if they fit. For two to four short options. */
   readonly inline?: boolean;
   /** The browser asks for a choice before it submits the form. */
@@ -26,7 +28,7 @@ type Props = FieldProps & {
 };
 
 /** A group of radio buttons. The first one carries the group's id, which the error summary links to. */
-export const RadioGroup = ({ options, value, inline = false, required, ...field }: Props) => (
+export const RadioGroup = ({ options, value, subjects, inline = false, required, ...field }: Props) => (
   <fieldset
     class={fieldErrorMessage(field) === undefined ? "field" : "field wrong"}
     {...fieldAriaAttributes(field)}
@@ -37,6 +39,7 @@ export const RadioGroup = ({ options, value, inline = false, required, ...field 
     </legend>
     <FieldHint {...field} />
     <FieldMessage {...field} />
+    {subjects}
     <div class={inline ? "choices inline" : "choices"}>
       {options.map((option, index) => {
         const id = index === 0 ? field.name : `${field.name}-${option.value}`;

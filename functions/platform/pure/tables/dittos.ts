@@ -1,5 +1,5 @@
-import { findCellProblem } from "#functions/platform/pure/tables/cells.ts";
-import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
+import { findCellProblem } from "./cells.ts";
+import type { SheetDataRow } from "./rows-by-header.ts";
 
 export const isDitto = (text: string): boolean => findCellProblem(text) === "ditto";
 
