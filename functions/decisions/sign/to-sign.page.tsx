@@ -23,8 +23,15 @@ import { pendingSignatureMessages } from "./to-sign.messages.ts";
  */
 export const resendLinkOutcomes = ["sent", "nobody", "gone"] as const;
 
+export type PostponedRequest = {
+  /** Set while the desk proofreads the draft. */
+  readonly proofreadUntil?: Instant | undefined;
+  /** This signer has no email about it yet. */
+  readonly isUnasked?: boolean;
+};
+
 /** A decision awaiting signature. `missed` says why its email has not reached this signer, if it has not. */
-type PendingSignature = {
+type PendingSignature = PostponedRequest & {
   readonly decision: Decision;
   readonly missed: UnreachedRecipient["mail"] | undefined;
 };
@@ -50,6 +57,7 @@ export function PendingSignaturesPage({ email, waiting, next, seasonName, now, n
   const isEmpty = waiting.length === 0 && !isPart;
   const count = isEmpty ? messages.none : messages.title(waiting.length);
   const title = isPart ? messages.titleOfPart : count;
+  const describeSigning = waiting.some(({ isUnasked }) => isUnasked) ? messages.leadBeforeMail : messages.lead;
 
   return (
     <Layout title={title}>
@@ -58,9 +66,9 @@ export function PendingSignaturesPage({ email, waiting, next, seasonName, now, n
           <p>{messages.notices[notice].next}</p>
         </Notice>
       )}
-      <PageHead title={title} caption={seasonName} lead={isEmpty ? messages.noneLead : messages.lead(email)} />
-      {waiting.map(({ decision, missed }, index) => (
-        <PendingDecision decision={decision} missed={missed} now={now} isFirst={index === 0} />
+      <PageHead title={title} caption={seasonName} lead={isEmpty ? messages.noneLead : describeSigning(email)} />
+      {waiting.map((pending, index) => (
+        <PendingDecision {...pending} now={now} isFirst={index === 0} />
       ))}
       <PageLinks next={next} note={pagingMessages[pageContext.language].mayBeCut} />
     </Layout>
@@ -69,12 +77,13 @@ export function PendingSignaturesPage({ email, waiting, next, seasonName, now, n
 
 type PendingDecisionProps = PendingSignature & { readonly now: Instant; readonly isFirst: boolean };
 
-function PendingDecision({ decision, missed, now, isFirst }: PendingDecisionProps) {
+function PendingDecision({ decision, missed, proofreadUntil, isUnasked = false, now, isFirst }: PendingDecisionProps) {
   const { language } = usePageContext();
   const messages = pendingSignatureMessages[language];
   return (
     <section aria-labelledby={decision.id}>
       <h2 id={decision.id}>{decisionLabel(decision, language)}</h2>
+      {proofreadUntil !== undefined && <p>{messages.proofreading(formatDateTime(proofreadUntil, language))}</p>}
       <SummaryList
         rows={[
           { label: messages.concerned, value: formatAwardeeCount(decision.awardees, language) },
@@ -84,14 +93,15 @@ function PendingDecision({ decision, missed, now, isFirst }: PendingDecisionProp
             value: formatDeadline(signatureDue(decision), { language, now }),
           },
           ...(missed ? [{ label: messages.mail, value: messages.missed[missed] }] : []),
+          ...(isUnasked ? [{ label: messages.mail, value: messages.unasked[proofreadUntil ? "later" : "soon"] }] : []),
         ]}
       />
       <form method="post" action={routes.toSign()}>
         <CsrfField />
         <input type="hidden" name="decision" value={decision.id} />
         <div class="acts">
-          <Button kind={isFirst ? "primary" : "secondary"}>
-            {messages.ask}
+          <Button kind={isFirst && proofreadUntil === undefined ? "primary" : "secondary"}>
+            {isUnasked ? messages.askFirst : messages.ask}
             <span class="hidden">{`: ${decisionLabel(decision, language)}`}</span>
           </Button>
         </div>
