@@ -26,11 +26,15 @@ export const formatShortDate = (day: LocalDate): string => day.split("-").revers
 export const formatLongDate = (day: LocalDate, language: Language): string =>
   `${weekdayNames[language][new Date(`${day}T00:00:00Z`).getUTCDay()] ?? ""}, ${formatShortDate(day)}`;
 
-/** Formats a timestamp in Vietnam time: `14:05, thứ Hai, 12/10/2026`. */
-export function formatDateTime(instant: Instant, language: Language): string {
+/** Formats the time of day in Vietnam: `14:05`. */
+export function formatTimeOfDay(instant: Instant): string {
   const local = new Date(Date.parse(instant) + vietnamOffsetMs);
-  return `${padTwoDigits(local.getUTCHours())}:${padTwoDigits(local.getUTCMinutes())}, ${formatLongDate(toLocalDate(instant), language)}`;
+  return `${padTwoDigits(local.getUTCHours())}:${padTwoDigits(local.getUTCMinutes())}`;
 }
+
+/** Formats a timestamp in Vietnam time: `14:05, thứ Hai, 12/10/2026`. */
+export const formatDateTime = (instant: Instant, language: Language): string =>
+  `${formatTimeOfDay(instant)}, ${formatLongDate(toLocalDate(instant), language)}`;
 
 /** Returns the last millisecond of a date in Vietnam. */
 export const endOfDay = (day: LocalDate): Instant =>
@@ -67,7 +71,7 @@ export function formatOfficialDate(day: LocalDate): string {
 
 /** Formats a timestamp for official documents, in Vietnam time: `17 giờ 00, ngày 16 tháng 10 năm 2022`. */
 export function formatOfficialDateTime(instant: Instant): string {
-  const [hour = "", minute = ""] = formatDateTime(instant, "vi").slice(0, 5).split(":");
+  const [hour = "", minute = ""] = formatTimeOfDay(instant).split(":");
   return `${hour} giờ ${minute}, ${formatOfficialDate(toLocalDate(instant))}`;
 }
 

@@ -23,3 +23,4 @@ export type Meeting = z.infer<typeof Meeting>;
 
 /** A later, complete statement of the meeting. The minutes print the last one. */
 export const MeetingCorrection = z.object({ meeting: Meeting, by: Slug, at: Instant });
+export type MeetingCorrection = z.infer<typeof MeetingCorrection>;

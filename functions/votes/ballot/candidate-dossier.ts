@@ -88,7 +88,8 @@ async function loadDossierPage(deps: DossierDeps, seasonId: string, listed: List
   const { candidate, dossier, nomination } = listed;
   const conference = await loadConference(deps, candidate);
   const [histories, pledge, events, concerns] = await Promise.all([
-    loadCandidateAwards(deps, [candidate]),
+    // A list without stored awards finds them by the typed name, as the dossier's page does.
+    loadCandidateAwards(deps, [{ ...candidate, name: nomination?.nominee.name ?? candidate.name }]),
     loadPledge(deps, seasonId, candidate),
     deps.nominations.listEvents(candidate.nominationId),
     loadDossierConcerns(deps, nomination),

@@ -12,15 +12,14 @@ import { fileOpenerFor } from "#functions/serving/http/file-reply.ts";
 import { frameable, htmlReplyWithFrames } from "#functions/serving/http/framing.ts";
 import { page } from "#functions/serving/page.ts";
 import type { PinnedScan } from "#schemas/ballots/opinion.ts";
-import { sessionRules } from "#schemas/catalogue/votes/session-rules.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { ballotForm, parseBallotAnswers } from "../ballot/ballot-form.rules.ts";
 import { toBallotInput } from "../ballot/groups/groups.rules.ts";
 import { loadBallotPaper } from "../ballot/groups/load-ballot-paper.ts";
 import { absenceRuleFor } from "../seats/seats.rules.ts";
+import { findOpinionDeadline } from "../session/schedule.rules.ts";
 import {
   type OpinionRequest,
   type OpinionContext,
@@ -99,9 +98,7 @@ function findEntryObstacle(
   if (!takesBallots(session, now)) return "closed";
   if (opinion && getOpinionStatus(opinion) === "agreed") return "agreed";
 
-  // An opinion entered just before closing would leave the member no time to vote instead.
-  const isTooLate = session.closesAt < addSeconds(now, sessionRules.secondsToAnswerOpinion);
-  return reader === "enters" && isTooLate ? "late" : undefined;
+  return reader === "enters" && now > findOpinionDeadline(session) ? "late" : undefined;
 }
 
 async function showEntryObstacle(deps: OpinionDeps, context: OpinionContext, status: EntryObstacle): Promise<Reply> {

@@ -8,6 +8,12 @@ export function withCorrectedMeeting(session: Session): Session {
   return last ? { ...session, meeting: last.meeting } : session;
 }
 
+/** Whether the last correction changed the place or the form, and so where the members must go. */
+export function wasMeetingMoved({ meeting, meetingCorrections = [] }: Session): boolean {
+  const [before, after] = [meeting, ...meetingCorrections.map((one) => one.meeting)].slice(-2);
+  return after !== undefined && (after.place !== before?.place || after.form !== before?.form);
+}
+
 /** The announcement hashes the whole session and releases the minutes, so corrections end there. */
 export const canCorrectMeeting = ({ state }: Pick<Session, "state">): boolean =>
   state !== "announced" && state !== "cancelled";

@@ -5,6 +5,7 @@ import { needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import type { VoteChoice, BallotAnswer } from "#schemas/votes/ballot-answer.ts";
 import type { Candidate } from "#schemas/votes/session.ts";
 import { listCandidateFacts, namePlace } from "../../session/view/candidate-facts.rules.ts";
+import { numberName } from "../../session/view/list-order.rules.ts";
 import { type BallotPaper, concernsOf, votableCandidates } from "../ballot.rules.ts";
 
 export const groupChoices = ["agree", "disagree", "abstain"] as const;
@@ -33,10 +34,11 @@ export function withGroups(paper: BallotPaper, shownSeparateIds: readonly string
 export const isGrouped = ({ groups }: BallotPaper, candidate: Candidate): boolean =>
   groups?.get(candidate.award)?.includes(candidate) === true;
 
-/** The nominees with their concerns, as a roster names them. */
+/** The nominees with their numbers and concerns, as a roster names them. */
 export const listRoster = (paper: BallotPaper, candidates: readonly Candidate[]) =>
   candidates.map((one) => ({
     ...one,
+    name: numberName(paper.numbers, one),
     province: namePlace(one),
     about: listCandidateFacts(one).join(", "),
     concerns: [...concernsOf(paper, one)],

@@ -8,11 +8,12 @@ import { page, type SignedInRequest } from "#functions/serving/page.ts";
 import { serveForm } from "#functions/serving/serve-form.ts";
 import { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
-import { isHoliday, nextWorkingTime } from "#schemas/values/working-days.ts";
+import { formatTimeOfDay, toLocalDate } from "#schemas/values/dates.ts";
+import { isHoliday } from "#schemas/values/working-days.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { toVietnamInstant } from "../open/session-form.rules.ts";
+import { isVoteAtMeeting, suggestExtendedClosing } from "../schedule.rules.ts";
 import { changeClosingTime } from "../update-session.ts";
 import { extendSessionForm } from "./session-action-forms.rules.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
@@ -20,8 +21,6 @@ import { ExtendSessionPage, SessionActionRefusedPage } from "./session-actions.p
 import { tryWakeSession } from "./wake-session.ts";
 
 type ActionRequest = Pick<SignedInRequest<{ id: string }>, "method" | "params" | "form" | "pageContext" | "viewer">;
-
-const defaultExtensionDays = 2;
 
 const dependencies = [
   providers.ballotBoxes,
@@ -47,16 +46,16 @@ export async function extendSessionRoute(deps: DepsFrom<typeof dependencies>, re
 
   const shownClosesAt = Instant.safeParse(request.form.get("from")).data ?? from;
   const props = { session, from };
-  const suggestedDate = toLocalDate(nextWorkingTime(addSeconds(from, defaultExtensionDays * 86_400)));
+  const suggested = suggestExtendedClosing(session);
 
   return serveForm(request, {
     form: extendSessionForm(pageContext.language, shownClosesAt, session.opensAt),
-    defaults: { date: suggestedDate, time: "17:00" },
+    defaults: { date: toLocalDate(suggested), time: formatTimeOfDay(suggested) },
     render: (form) => ExtendSessionPage({ ...props, form }),
     save: async (values, form) => {
       const to = toVietnamInstant(values.date, values.time);
       const isUnwarned = request.form.get("warnedOf") !== values.date;
-      if (isUnwarned && isHoliday(values.date)) {
+      if (isUnwarned && isHoliday(values.date) && !isVoteAtMeeting({ ...session, closesAt: to })) {
         return htmlReply(pageContext, ExtendSessionPage, { session, from: shownClosesAt, form, warnedOf: to });
       }
 

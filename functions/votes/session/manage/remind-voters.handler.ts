@@ -25,6 +25,7 @@ import { loadUnreachedVoters } from "../../turnout/load-unreached.ts";
 import { loadManagedSession } from "../find-session.ts";
 import { loadSeatedNoticeRecipients } from "../seated-members.ts";
 import { listBallotRecipients } from "../session.mails.ts";
+import { maxMailsWithSession } from "../update-session.ts";
 import { sessionActionMessages } from "./session-actions.messages.ts";
 import { type ReminderOffer, RemindVotersPage, SessionActionRefusedPage } from "./session-actions.page.tsx";
 
@@ -113,9 +114,6 @@ export async function remindVoters(
   return earlier.invitationsOnly ? "invited" : "reminded";
 }
 
-/** A transaction holds 100 items, and the session needs a few. */
-const maxMailsInTransaction = 80;
-
 async function sendNewReminder(deps: DepsFrom<typeof dependencies>, session: Session, by: string): Promise<Reminded> {
   const { sends } = await planReminder(deps, session);
   if (sends === "nothing") return "nothing";
@@ -125,7 +123,7 @@ async function sendNewReminder(deps: DepsFrom<typeof dependencies>, session: Ses
   const reminder = { by, at, round: session.round, ...(invitationsOnly && { invitationsOnly }) };
   const reminders = [...(session.reminders ?? []), reminder];
   const mails = await buildMails(deps, session, reminders.length, invitationsOnly);
-  const queued = mails.slice(0, maxMailsInTransaction);
+  const queued = mails.slice(0, maxMailsWithSession);
   const areAllQueued = queued.length === mails.length;
   // Invitations alone need no follow-up: they count as no reminder, and the page still offers the missing ones.
   const followUp = areAllQueued || invitationsOnly ? undefined : "reminded-voters";

@@ -128,7 +128,6 @@ async function attachBackground(
   session: Session,
   { nominations }: WaitingListWithHistory,
 ): Promise<Session> {
-  // Awards are found by the plain names, so they are attached before namesakes get distinct ones.
   const withAwards = await attachPastAwards(deps, session.candidates, nominations);
   const candidates = distinguishNamesakes(withAwards);
 

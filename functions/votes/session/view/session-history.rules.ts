@@ -5,6 +5,7 @@ import type { RoundExtension } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { seatMessages } from "../../seats/seats.messages.ts";
 import { listSeatHandovers } from "../../seats/seats.rules.ts";
+import { formatAgenda } from "../agenda.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { sessionActionMessages } from "../manage/session-actions.messages.ts";
 
@@ -26,7 +27,7 @@ export function buildSessionHistory(
   const reminders = (session.reminders ?? []).filter(({ invitationsOnly }) => !invitationsOnly);
 
   return [
-    ...(agenda.length === 0 ? [] : [{ label: messages.agenda, value: agenda.join("\n") }]),
+    ...(agenda.length === 0 ? [] : [{ label: messages.agenda, value: formatAgenda(agenda) }]),
     ...cancelledBefore.map(({ title, by, at: time, cast = 0, reason }) => ({
       label: messages.cancelledBefore,
       value: messages.cancelling(title, names.get(by) ?? by, formatTime(time), cast, reason),
