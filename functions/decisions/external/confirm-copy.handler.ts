@@ -34,6 +34,7 @@ import { copyCheckDependencies, findWaitingProblem, loadFindings } from "./check
 import { confirmCopyMessages } from "./confirm-copy.messages.ts";
 import { ConfirmCopyPage, type ConfirmationState, ConfirmationStatePage } from "./confirm-copy.page.tsx";
 import { summariseFindings } from "./findings.rules.ts";
+import { neutralCopyName } from "./hidden-entry.rules.ts";
 import { confirmCopyForm } from "./signing-forms.rules.ts";
 import { findConfirmers, releaseForIssue, saveSigningStep, type WaitingCopy } from "./signing-steps.ts";
 import { signingWork } from "./signing-work.rules.ts";
@@ -113,7 +114,7 @@ function findFirstCopy(deps: ConfirmDeps, decision: Decision): WaitingCopy | und
 }
 
 async function openFile({ files }: ConfirmDeps, request: ConfirmRequest, upload: AcceptedFile): Promise<Reply> {
-  const redirect = seeOther(await files.createViewUrl(upload));
+  const redirect = seeOther(await files.createViewUrl({ ...upload, name: neutralCopyName }));
   return isFramedRequest(request) ? allowFraming(redirect, { hasFrames: true, isFramed: true }) : redirect;
 }
 
