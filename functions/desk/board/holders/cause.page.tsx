@@ -5,10 +5,12 @@ import { labelHelpActions } from "#functions/work/stalls/help.rules.ts";
 import type { HelpAction } from "#functions/work/stalls/remedies.rules.ts";
 import { stallMessages } from "#functions/work/stalls/stalls.messages.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { findPause } from "#schemas/rules/pauses.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { formatStallSince } from "../desk-row.rules.ts";
+import { deskMessages } from "../desk.messages.ts";
 import type { StalledRow } from "../desk.rules.ts";
 import type { Cause } from "./causes.rules.ts";
 import type { HolderRow } from "./holder-rows.rules.ts";
@@ -92,6 +94,22 @@ export const Contact = ({ name, phone }: { readonly name: string; readonly phone
     )}
   </p>
 );
+
+type ContactsProps = Pick<HolderRow, "people"> & { readonly organisation?: Organisation | undefined };
+
+/** The organisation's number may be somebody else's, so it has its own line, and only if nobody has one. */
+export function Contacts({ people, organisation }: ContactsProps) {
+  const { organisationPhone } = deskMessages[usePageContext().language];
+  const fallbackPhone = people.some(({ phone }) => phone) ? undefined : organisation?.phone;
+  return (
+    <>
+      {people.map((person) => (
+        <Contact {...person} />
+      ))}
+      {fallbackPhone && <Contact name={organisationPhone} phone={fallbackPhone} />}
+    </>
+  );
+}
 
 /**
  * A cause has one button, its first remedy; the other actions are on the dossier's page. Calling the holder comes
