@@ -9,7 +9,7 @@ import { routes } from "#schemas/routes/routes.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { morningBeforeDue } from "#schemas/values/working-days.ts";
 import { scoresAskedMail } from "../stages/stages.mails.ts";
-import { sumScoreColumn } from "./scores.rules.ts";
+import { awaitsScoreCheck } from "./scores.rules.ts";
 
 const minSecondsBeforeReminder = 86_400;
 
@@ -23,9 +23,9 @@ export async function buildScoreCheckMails(
   nomination: Nomination,
 ): Promise<Mail[]> {
   const { registry, clock, publicUrl } = deps;
-  const { scoreSheet, id, dossierVersion, dossierHash, seasonId } = nomination;
+  const { scoreSheet, id, dossierVersion, dossierHash, seasonId, route, current } = nomination;
   const check = scoreSheet?.check;
-  if (!check || check.due <= clock.now() || sumScoreColumn(scoreSheet.lines, "checked") !== undefined) return [];
+  if (!check || check.due <= clock.now() || !awaitsScoreCheck(scoreSheet, route[current]?.name)) return [];
 
   const [holders, season, isRecused] = await Promise.all([
     registry.listHoldersByOrganisation(check.allianceId, toLocalDate(clock.now())),

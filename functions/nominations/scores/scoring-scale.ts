@@ -7,7 +7,7 @@ import type { ScoringScale } from "#schemas/nominations/scale.ts";
 import type { ScoreSheet } from "#schemas/nominations/scores.ts";
 import { clusterSeat, competesIn, competitorIn } from "#schemas/rules/registry/cluster.rules.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
-import { pickCrossChecker, sumScoreColumn } from "./scores.rules.ts";
+import { awaitsScoreCheck, pickCrossChecker } from "./scores.rules.ts";
 
 /** Loads the scale on which a nomination is scored; undefined if its cluster has none or its award needs no scores. */
 export async function loadScoringScale(
@@ -37,8 +37,7 @@ export async function assignScoreChecker(
 ): Promise<{ readonly scoreSheet?: ScoreSheet }> {
   if (!scoreSheet) return {};
   const { check: _previousCheck, ...sheet } = scoreSheet;
-  const isBeforeVoteResult = stage === "province-review" || stage === "cluster-vote";
-  if (!isBeforeVoteResult || sumScoreColumn(sheet.lines, "checked") !== undefined) return { scoreSheet };
+  if (!awaitsScoreCheck(sheet, stage)) return { scoreSheet };
   const season = await registry.findSeason(seasonId);
   const clusters = season ? await registry.listClusters(season.year, season.allianceId) : [];
   const cluster = clusters.find((one) => competesIn(one, nomination));

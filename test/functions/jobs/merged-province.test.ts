@@ -135,7 +135,8 @@ async function askToCheckScores(allianceId: string) {
   const due = "2022-10-20T10:00:00.000Z";
   const lines = [{ criterion: sampleCriteria[0]!, self: { points: 55, reached: "72", evidence: "Sổ" } }];
   const scoreSheet = { at: deps.clock.now(), lines, check: { allianceId: "lm-kon-tum", due } };
-  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), allianceId, scoreSheet });
+  const beforeVote = { route: [{ name: "province-review" as const, secondsToAnswer: 1 }], current: 0 };
+  const { id, dossierVersion } = await deps.saveAtDispatch({ id: anId("n", 2), allianceId, scoreSheet, ...beforeVote });
   await deps.tokenOf({
     purpose: "scores",
     subjectId: id,
