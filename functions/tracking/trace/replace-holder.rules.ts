@@ -1,8 +1,8 @@
-import type { Viewer } from "#functions/platform/pure/page-context.ts";
+import { withRemedyOrigin } from "#functions/platform/pure/list-filter.ts";
+import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat, findViewerSeat } from "#functions/platform/pure/permissions.ts";
 import { mayDeskAppoint } from "#functions/work/stalls/remedies.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
-import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { traceMessages } from "./trace.messages.ts";
 import type { Trace } from "./trace.rules.ts";
@@ -16,15 +16,17 @@ type Replacement = { readonly text: string; readonly href?: string };
 export function offerReplacement(
   { allianceId }: Pick<Nomination, "allianceId">,
   { seat, people, waitsFor, stall, isHolder }: Trace,
-  viewer: Viewer | undefined,
-  language: Language,
+  pageContext: PageContext,
 ): Replacement[] {
   const waitsForVoters = waitsFor === "ballots" || waitsFor === "result";
   if (!seat || people.length === 0 || waitsForVoters || (isHolder && people.length === 1)) return [];
 
+  const { viewer, language } = pageContext;
   const messages = traceMessages[language].replace;
-  if (findViewerSeat(viewer, ["administrator"]))
-    return [{ text: messages.handOver, href: routes.registryRole(seat.organisationId, seat.role) }];
+  if (findViewerSeat(viewer, ["administrator"])) {
+    const href = withRemedyOrigin(routes.registryRole(seat.organisationId, seat.role), pageContext);
+    return [{ text: messages.handOver, href }];
+  }
 
   const isDesk = findDeskSeat(viewer) !== undefined;
   const managesUnits = isDesk || findViewerSeat(viewer, ["reviewer"], allianceId) !== undefined;
