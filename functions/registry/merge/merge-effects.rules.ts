@@ -23,3 +23,7 @@ export type MergeEffects = {
   readonly pledges: readonly { readonly year: number; readonly signedBy: readonly string[] }[];
   readonly sessions: readonly { readonly title: string; readonly closesAt: Instant }[];
 };
+
+/** The successor would then belong to both. */
+export const hasTwoClustersInOneYear = (clusters: MergeEffects["clusters"]): boolean =>
+  new Set(clusters.map(({ year }) => year)).size < clusters.length;
