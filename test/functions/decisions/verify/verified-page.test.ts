@@ -1,6 +1,8 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { FollowedNotice } from "#functions/decisions/verify/verdict.page.tsx";
+import { renderPage } from "#test/support/render-component.tsx";
 import { decisionPageFixture } from "../page-fixture.ts";
 
 let deps: Awaited<ReturnType<typeof decisionPageFixture>>;
@@ -26,6 +28,25 @@ it.each([
   const page = await deps.openCheck(original);
   expect(page.querySelector(`.band > .${kind} strong`)?.text).toBe(standing);
   expect(page.querySelector(".miniature")).toBeNull();
+});
+
+it("warns of a partial revocation in amber, because the other awards stand", async () => {
+  const original = await deps.publish(await deps.draftFor(2));
+  await deps.publish(await deps.draftAmendment(original, "revoke"));
+
+  const page = await deps.openCheck(original);
+  expect(page.querySelector(".band > .warning h2")?.text).toContain("một phần");
+  expect(page.querySelector(".problem")).toBeNull();
+});
+
+it.each([
+  [[undefined, undefined], "warning"],
+  [["02/QĐ-LMHTXVN", undefined], "warning"],
+  [["02/QĐ-LMHTXVN", "03/QĐ-LMHTXVN"], "problem"],
+])("marks a correction whose awardees were since revoked by %j as a %s", (revocations, kind) => {
+  const lines = revocations.map((revokedBy) => ({ revokedBy }));
+
+  expect(renderPage(FollowedNotice, { followedBy: [], lines, children: "" })).toContain(`class="notice ${kind}"`);
 });
 
 it("omits the picture if the record contradicts the signed file, and still names the signer", async () => {
