@@ -1,6 +1,7 @@
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadSuccessors } from "#functions/registry/organisations/load-successors.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
@@ -14,9 +15,13 @@ export type UnitDossiers = {
   readonly headed: readonly Nomination[];
 };
 
-/** Loads the dossiers about a unit's people. A merger gives a dossier another owner, but its people stay the unit's. */
-export async function loadUnitDossiers(deps: DossierDeps, unit: Organisation): Promise<UnitDossiers> {
-  const owners = await loadPossibleOwners(deps, unit);
+/**
+ * Loads the dossiers about a unit's people, for a request by the person of that name. A merger gives a dossier another
+ * owner, but its people stay the unit's.
+ */
+export async function loadUnitDossiers(deps: DossierDeps, unit: Organisation, name: string): Promise<UnitDossiers> {
+  const [chain, byNominee] = await Promise.all([loadPossibleOwners(deps, unit), findOwnersByNominee(deps, unit, name)]);
+  const owners = [...new Set([...chain, ...byNominee])];
   const owned = (await mapInBatches(owners, (id) => deps.nominations.listAllByOwner(id))).flat();
 
   const withHead = owned.filter(({ head }) => head);
@@ -31,7 +36,20 @@ export async function loadUnitDossiers(deps: DossierDeps, unit: Organisation): P
 async function loadPossibleOwners(deps: DossierDeps, unit: Organisation): Promise<string[]> {
   const successors =
     unit.kind === "provincial-alliance" ? await loadLaterAlliances(deps, unit) : await loadSuccessors(deps, unit);
-  return [...new Set([unit, ...successors].map(({ id }) => id))];
+  return [unit, ...successors].map(({ id }) => id);
+}
+
+/** When a merger is undone, a dossier stays with the former successor, to which no record of the unit leads any more. */
+async function findOwnersByNominee(deps: DossierDeps, unit: Organisation, name: string): Promise<string[]> {
+  const alliances = await deps.registry.listAlliances();
+  const known = new Map(alliances.map((one) => [one.id, one]));
+  // The search gives only its first matches, so namesakes from other provinces must not count.
+  const allianceIds = alliances
+    .filter(({ province }) => province === unit.province)
+    .flatMap((alliance) => organisationLineage(alliance.id, known).map(({ id }) => id));
+
+  const { items } = await deps.nominations.searchByNominee(name, [...new Set([...allianceIds, nationalAllianceId])]);
+  return items.filter(({ nominee }) => nominee.organisationId === unit.id).map(({ ownerId }) => ownerId);
 }
 
 /** A merged alliance does not name its successor. */

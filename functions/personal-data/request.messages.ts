@@ -10,6 +10,7 @@ export const requestMessages = defineMessages({
     find: "Tìm",
     errors: {
       email: "Địa chỉ thư chưa đúng dạng, ví dụ hoa@htx.vn",
+      manyEmails: "Mỗi lần chỉ tìm một địa chỉ thư",
       unit: "Ghi tên đơn vị của người này",
       unknownUnit: "Không có đơn vị nào tên như vậy",
       manyUnits: "Có quá nhiều đơn vị tên như vậy. Hãy ghi tên đầy đủ hơn",
@@ -56,6 +57,7 @@ export const requestMessages = defineMessages({
     find: "Find",
     errors: {
       email: "Enter an email address such as hoa@htx.vn",
+      manyEmails: "Search for one address at a time",
       unit: "Enter the name of this person’s unit",
       unknownUnit: "No unit has such a name",
       manyUnits: "Too many units have such a name. Enter more of it",
