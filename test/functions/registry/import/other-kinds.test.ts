@@ -1,6 +1,6 @@
 // @module-tag premerge
 
-import { expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { parsePage } from "#test/support/page-reader.ts";
 import { storedFixture } from "#test/support/stored-fixture.ts";
 import { registrySheetDriver, type RegistrySheetRow } from "./registry-sheet-fixture.ts";
@@ -21,7 +21,7 @@ async function sheetFixture() {
     const units = await deps.registry.listOrganisations("Kon Tum", "2022-10-10");
     return rows.map(({ name }) => name).filter((name) => units.some((unit) => unit.name === name));
   };
-  return { sheet, load };
+  return { deps, sheet, load };
 }
 
 it("leaves out a company and a cooperative group, and offers a tick for each with the upload's choices", async () => {
@@ -53,4 +53,27 @@ it("names the company that was left out, if its bloc is then invalid", async () 
   const { status, page } = await sheet.upload("lan", members);
   expect(status).toBe(422);
   expect(page).toContain("Công ty, tổ hợp tác bị bỏ qua");
+});
+
+describe("a department of the Alliance", () => {
+  const department = { name: "Ban Pháp chế", kind: "Đơn vị trực thuộc", province: "Kon Tum" };
+
+  it("is added from the desk's list of all provinces", async () => {
+    const { deps, sheet } = await sheetFixture();
+    const { path } = await sheet.upload("desk", [department]);
+    await sheet.review("desk", path, "Thành lập ban mới");
+    await sheet.review("desk", path);
+    expect(await deps.registry.listOrganisations("Kon Tum", "2022-10-10")).toContainEqual(
+      expect.objectContaining({ name: department.name, kind: "unit" }),
+    );
+  });
+
+  it.each([
+    ["lan", {}],
+    ["desk", { for: "Kon Tum" }],
+  ])("is refused in one province's list from %s", async (who, fields) => {
+    const { sheet } = await sheetFixture();
+    const { status, page } = await sheet.upload(who, [department], fields);
+    expect([status, page]).toEqual([422, expect.stringContaining("Ghi một trong ba loại")]);
+  });
 });
