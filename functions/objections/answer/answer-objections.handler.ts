@@ -56,7 +56,9 @@ export async function answerObjections(
       const areAllAnswered = (await deps.nominations.listObjections(nomination.id)).every(
         ({ answeredAt }) => answeredAt,
       );
-      const origin = areAllAnswered ? findRemedyReturn(pageContext, "objectionsAnswered") : undefined;
+      // Only this page says what a founded objection calls for.
+      const isAnyFounded = finding === "founded" || props.answered.some((one) => one.finding === "founded");
+      const origin = areAllAnswered && !isAnyFounded ? findRemedyReturn(pageContext, "objectionsAnswered") : undefined;
       return seeOther(origin ?? pagePathname(pageContext));
     }
   } else if (props.open.some(({ number }) => number === shown)) {
