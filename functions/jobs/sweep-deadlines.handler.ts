@@ -15,6 +15,7 @@ import { finishAbandonedDrafts, reconcileDecisions, reconcileSessions } from "./
 import { recordAwaitedApprovals } from "./record-awaited-approvals.ts";
 import { askHolders } from "./reminders/ask-holders.ts";
 import { createFindings, type Findings, saveEscalations } from "./reminders/follow-up.ts";
+import { remindProvinces } from "./reminders/remind-provinces.ts";
 import { workSources } from "./reminders/sources.ts";
 import { tellAdministrators } from "./reminders/tell-administrators.ts";
 import { warnOfExpiringKeys } from "./reminders/warn-of-expiring-keys.ts";
@@ -92,6 +93,7 @@ async function followUpWork(deps: SweepDeps, findings: Findings, runStep: RunSte
   );
   await runStep("Record awaited approvals", () => recordAwaitedApprovals(deps));
   await runStep("Warn of expiring keys", (steps) => warnOfExpiringKeys(deps, steps));
+  await runStep("Remind provinces", (steps) => remindProvinces(deps, steps));
 
   let sentCount = 0;
   for (const [name, followUpAll] of workSources)

@@ -29,6 +29,7 @@ export const FollowUpKind = z.enum([
   "changed-places",
   "changed-seat",
   "opened-season",
+  "removed-season",
   "rescheduled-season",
 ]);
 export type FollowUpKind = z.infer<typeof FollowUpKind>;

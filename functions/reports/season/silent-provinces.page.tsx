@@ -6,7 +6,7 @@ import type { Person } from "#schemas/registry/registry.ts";
 import { seasonMessages } from "./season.messages.ts";
 import type { SilentProvinces } from "./silent-provinces.rules.ts";
 
-/** The provinces that have submitted nothing, each with its drafts and whom to call. */
+/** The provinces without an open or awarded dossier, each with its drafts and whom to call. */
 export function ProvincesToCall({ provinces, hasMoreDrafts }: SilentProvinces) {
   const messages = seasonMessages[usePageContext().language].provinces;
   return (
