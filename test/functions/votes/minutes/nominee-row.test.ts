@@ -15,6 +15,22 @@ it.each<[string, Partial<Candidate>, string | undefined]>([
     { name: "Văn phòng", organisationName: "Liên minh HTX tỉnh An Giang" },
     "Liên minh HTX tỉnh An Giang",
   ],
+  [
+    "an outsider with a printed post",
+    { kind: "individual", name: "Lê An", printedPost: "Giám đốc Sở Tài chính tỉnh An Giang" },
+    "Giám đốc Sở Tài chính tỉnh An Giang",
+  ],
+  [
+    "a director with a printed post",
+    { kind: "individual", name: "Lê An", printedPost: "Giám đốc, HTX Sen" },
+    "Giám đốc, HTX Sen, An Giang",
+  ],
+  ["a whole unit with a printed post", { name: "HTX Sen", printedPost: "" }, "An Giang"],
+  [
+    "a city's alliance with a printed post",
+    { name: "Liên minh HTX thành phố Hồ Chí Minh", province: "TP. Hồ Chí Minh", printedPost: "" },
+    undefined,
+  ],
   ["one of our own departments", { name: "HTX Sen", province: "Hà Nội", isNational: true }, undefined],
 ])("the minutes say where %s belongs", (_who, fields, place) => {
   const candidates = [aCandidate(1, { organisationName: "HTX Sen", province: "An Giang", ...fields })];
