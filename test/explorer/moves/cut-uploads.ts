@@ -14,6 +14,9 @@ const isGap = (form: Form) => findKey(form).includes("/of/");
 
 const isReplacement = (form: Form) => findKey(form).endsWith("/replace/all");
 
+/** A key begins with `incoming/{record}/{slot}`. */
+const findPaperKey = (form: Form) => findKey(form).split("/", 3).join("/");
+
 const hasGap = ({ main }: Page) => main.querySelector("[data-unfinished]") !== null;
 
 /**
@@ -38,15 +41,13 @@ function findNewWayBack(page: Page, earlier: Page, [first = ""]: readonly string
   return paper && readForms(page, paper).find((form) => listValues(form, "restore").some((id) => !known.includes(id)));
 }
 
-/** Lists the forms on which the script lets somebody choose three files. Few replace a paper, so those come alone. */
+/** Lists the forms on which the script lets somebody choose three files. */
 function listBatchForms(page: Page): Form[] {
   const keys = page.main
     .querySelectorAll("form[data-max-files]")
     .filter((form) => Number(form.getAttribute("data-max-files")) > 3)
     .map((form) => form.querySelector("[name=key]")?.getAttribute("value"));
-  const forms = readForms(page).filter((form) => form.isUpload && keys.includes(findKey(form)) && !isGap(form));
-  const replacing = forms.filter(isReplacement);
-  return replacing.length > 0 ? replacing : forms;
+  return readForms(page).filter((form) => form.isUpload && keys.includes(findKey(form)) && !isGap(form));
 }
 
 const batchSize = 3;
@@ -91,6 +92,7 @@ type Cut = ReturnType<typeof createUploader> & {
   /** The names of the files that arrived. */
   readonly arrived: readonly string[];
   readonly keyEnding: (index: number) => string;
+  readonly paperKey: string;
 };
 
 /**
@@ -113,7 +115,9 @@ export async function cutUpload(play: Play, browser: Browser, page: Page, tryToC
   for (const index of chooser.chance("two arrive", 0.5) ? [0, 1] : [0])
     arrived.push(await uploader.send(form, index, keyEnding(index)));
 
-  const cut = { ...uploader, before, after: await uploader.reopen(), arrived, keyEnding };
+  if (play.world.traits.includes("scan-lag")) checkWaitingRow(await browser.open(page.path), arrived, uploader.fail);
+
+  const cut = { ...uploader, before, after: await uploader.reopen(), arrived, keyEnding, paperKey: findPaperKey(form) };
   checkCut(cut, isReplacement(form));
   await tryToClose?.();
 
@@ -127,6 +131,16 @@ export async function cutUpload(play: Play, browser: Browser, page: Page, tryToC
   if (listPages(ended).join() !== expected.join())
     uploader.fail(`shows ${listPages(ended).join()} instead of ${expected.join()} after ${ending.name}`);
   return true;
+}
+
+/** Until its scans end, the paper shows the gap that it will have, and takes no file. */
+function checkWaitingRow({ main }: Page, arrived: readonly string[], fail: Cut["fail"]) {
+  const paper = main.querySelectorAll("[data-paper]").find((one) => one.querySelector("[data-pending]"));
+  if (!paper) return;
+  if (!listPages({ main: paper }).join().includes(arrived.join()))
+    fail("does not show the files that are being checked");
+  if (!paper.querySelector(".gap")) fail("does not show the gap that is ahead");
+  if (paper.querySelector("form[data-upload]")) fail("takes a file while a gap is ahead");
 }
 
 function checkCut({ before, after, arrived, fail }: Cut, replacesPaper: boolean) {
@@ -183,8 +197,8 @@ async function bringBack({ before, after, arrived, press }: Cut) {
   return listPages(before);
 }
 
-async function replaceWhole({ after, arrived, send, fail }: Cut) {
-  const form = readForms(after).find(isReplacement);
+async function replaceWhole({ after, arrived, paperKey, send, fail }: Cut) {
+  const form = readForms(after).find((one) => isReplacement(one) && findPaperKey(one) === paperKey);
   if (!form) fail("cannot replace a paper that has a gap");
   const added = form ? [await send(form, "whole")] : [];
   return listPages(after).flatMap((name) => {

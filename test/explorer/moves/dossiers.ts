@@ -153,12 +153,12 @@ export async function completeDossier(play: Play, id: string, isSubmitted: boole
     if (!(await browser.open(`/nominations/${id}`)).main.textContent.includes(reply))
       world.fail("texts are whole", "reply", `The history of ${id} lacks the reply of ${officer.email}`);
   };
-  const replacing = await browser.open(`/nominations/${id}/files?replace=minutes`);
-  await cutUpload(play, browser, replacing, async () => {
+  const papersPage = await browser.open(`/nominations/${id}/files`);
+  await cutUpload(play, browser, papersPage, async () => {
     await play.settle();
     const { version = 0, dossierVersion } = world.records.find("nomination", id) ?? {};
-    const nonce = replacing.main.querySelector("[name=nonce]")?.getAttribute("value") ?? "";
-    const url = new URL(`/nominations/${id}/submit`, replacing.url);
+    const nonce = papersPage.main.querySelector("[name=nonce]")?.getAttribute("value") ?? "";
+    const url = new URL(`/nominations/${id}/submit`, papersPage.url);
     world.tell(
       `submit the unfinished dossier → ${await browser.upload(url, new URLSearchParams({ nonce, seen: String(version) }))}`,
     );

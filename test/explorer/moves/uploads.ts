@@ -14,6 +14,7 @@ export function noteUpload(world: World, browser: Browser, path: string, body: F
 /** Where scans lag, may upload one more page and leave it unchecked. Returns whether it did. */
 export async function uploadInHaste({ world, chooser }: Play, browser: Browser, page: Page) {
   if (!world.traits.includes("scan-lag") || !chooser.chance("haste", 0.5)) return false;
+  // A filled paper's first form adds to it, and its second replaces it.
   const form = readForms(page).find(({ isUpload }) => isUpload);
   if (!form) return false;
   const { body, description } = await fillForm(
