@@ -25,6 +25,7 @@ const operations = once(() => {
     mailRecords: providers.mailRecords.get(),
     mock: providers.mode.get() === "mock",
     nominations: providers.nominations.get(),
+    peopleLists: providers.peopleLists.get(),
     extractDecisionData: providers.extractDecisionData.get(),
     readSignature: providers.readSignature.get(),
     receipts: providers.receipts.get(),

@@ -8,7 +8,7 @@ import { workDependencies } from "#functions/work/records/work-deps.ts";
 import { TasksPage } from "./home.page.tsx";
 import { loadHome, loadOpenSeasons } from "./load-home.ts";
 
-const dependencies = [...workDependencies, providers.random];
+const dependencies = [...workDependencies, providers.hasher, providers.peopleLists, providers.random];
 
 /** Shows a signed-in person their tasks. A visitor, or someone without any, gets the public page. */
 export async function showHome(deps: DepsFrom<typeof dependencies>, request: PageRequest): Promise<Reply> {

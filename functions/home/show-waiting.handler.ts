@@ -25,7 +25,14 @@ import { PendingReviewsPage } from "./waiting.page.tsx";
 
 type LinkRequest = Pick<PageRequest, "pageContext" | "query"> & { readonly token: string };
 
-const dependencies = [...workDependencies, providers.links, providers.mailer, providers.publicUrl];
+const dependencies = [
+  ...workDependencies,
+  providers.hasher,
+  providers.links,
+  providers.mailer,
+  providers.peopleLists,
+  providers.publicUrl,
+];
 
 /**
  * Shows the page that a reviewer's emailed link opens: their home page. A single-dossier link redirects to its review.

@@ -17,8 +17,7 @@ import { extractConsultations } from "#functions/nominations/questions/offices.r
 import { extractQuestions } from "#functions/nominations/questions/questions.rules.ts";
 import { loadScoringScale } from "#functions/nominations/scores/scoring-scale.ts";
 import { getStageRoute } from "#functions/nominations/stages/routes.rules.ts";
-import { withListSubmitAttempts } from "#functions/nominations/submit/list-submit-attempts.ts";
-import { judgeDossierSubmitAttempt } from "#functions/nominations/submit/timely-attempt.rules.ts";
+import { judgeAttemptToSubmit } from "#functions/nominations/submit/list-submit-attempts.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { nameOffice } from "#functions/platform/pure/own-office.ts";
 import type { PageContext, Viewer } from "#functions/platform/pure/page-context.ts";
@@ -44,7 +43,10 @@ import {
   type TimelineNames,
 } from "./timeline/timeline.rules.ts";
 
-type StatusDeps = Pick<Deps, "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "registry">;
+type StatusDeps = Pick<
+  Deps,
+  "clock" | "decisions" | "hasher" | "mailRecords" | "nominations" | "peopleLists" | "registry"
+>;
 type Records = Awaited<ReturnType<typeof loadRecords>>;
 
 /**
@@ -171,10 +173,8 @@ async function loadTimeliness(
   now: Instant,
 ): Promise<Pick<NominationStatus, "hasMissedSeason" | "press">> {
   const { id, state, award, listId } = nomination;
-  const [attempted = nomination] = await withListSubmitAttempts(deps, [nomination]);
-  const attempt = isEditable(nomination)
-    ? judgeDossierSubmitAttempt(deps.hasher, attempted, { files, events }, now)
-    : undefined;
+  const judged = isEditable(nomination) ? await judgeAttemptToSubmit(deps, nomination, { files, events }) : undefined;
+  const attempt = judged?.status;
 
   const lastDay = findLastDay(season, award, nomination.writing !== undefined);
   const isSeasonClosed = state === "draft" && lastDay < toLocalDate(now);
@@ -186,7 +186,7 @@ async function loadTimeliness(
     press: attempt && {
       status: attempt,
       isSeasonClosed,
-      submitUrl: attempted === nomination ? routes.nominationSubmit(id) : routes.peopleList(listId ?? ""),
+      submitUrl: judged.isOfList ? routes.peopleList(listId ?? "") : routes.nominationSubmit(id),
     },
   };
 }
