@@ -68,7 +68,7 @@ async function removeUpload(
   if (isConfirmed) return notRecorded(pageContext, routes.decisionReplace(decision.id));
 
   await discardUpload(deps, uploadOwnerId(decision, "replacement"), form);
-  if (findCurrentUpload(progress)?.id === form.get("remove"))
+  if (form.has("remove", findCurrentUpload(progress)?.id ?? ""))
     await deps.decisions.saveReplacement(clearFiling(progress));
   return seeOther(routes.decisionReplace(decision.id));
 }
