@@ -131,7 +131,7 @@ export async function createUpload(
     return refuseField("slot", "The cluster has a scoring scale, so enter points on the page", page);
 
   // The form that replaces the paper comes first, if there is one.
-  const forms = await signUploadForms(deps, { id, returnPath: page, files, slots: [entry] }, slot);
+  const forms = await signUploadForms(deps, { id, returnPath: page, files, slots: [entry] }, null);
   const form = forms.find(({ replaces, capacity }) => capacity > 0 && (!append || replaces === undefined))?.form;
   if (!form) return refuseField("slot", "The paper or the dossier already has the most files that it may have", page);
 

@@ -10,7 +10,9 @@ import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { DossierFile } from "#schemas/files/dossier.ts";
 import type { PeopleList } from "#schemas/nominations/people-list.ts";
 import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadLatestNominations } from "../dossier/season-nominations.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
 import { sharedDocumentSlots, takesFiles } from "../people-list/people-list.rules.ts";
@@ -22,6 +24,7 @@ import { fileEditRedirectSuffix, listRemovedIds, parseFileEdit } from "./files.r
 import { repeatsFileEdit } from "./pages/repeated-edit.rules.ts";
 import { discardUpload } from "./pending/pending-uploads.ts";
 import { prepareUploads } from "./prepare-uploads.ts";
+import { refuseFileEdit } from "./refuse-file-edit.ts";
 import { loadReturnedPapers, loadReturnsElsewhere } from "./reuse/load-returned-papers.ts";
 import { loadReuseOffers } from "./reuse/load-reuse-offers.ts";
 import { reusePaperInList } from "./reuse/reuse-paper.ts";
@@ -64,11 +67,13 @@ async function editFiles(
   files: readonly DossierFile[],
 ): Promise<Reply> {
   const edit = parseFileEdit(form, files, { hasher, at: clock.now() });
-  if (!edit && !repeatsFileEdit(form, files)) return notRecorded(pageContext, routes.peopleListFiles(list.id));
+  const isRecorded = edit !== undefined || repeatsFileEdit(form, files);
 
-  const press = noteRemoval(list.press, listRemovedIds(form, edit));
+  // A late drop has still dropped the files that waited, and a press must not wait for those.
+  const press = isRecorded || form.has("waiting") ? noteRemoval(list.press, listRemovedIds(form, edit)) : undefined;
   if (edit ?? press) await peopleLists.save({ ...list, ...(press && { press }) }, edit?.changed);
 
+  if (!isRecorded) return refuseFileEdit({ form, pageContext }, routes.peopleListFiles(list.id), files);
   return seeOther(`${routes.peopleListFiles(list.id)}${fileEditRedirectSuffix(form, files)}`);
 }
 
@@ -81,7 +86,13 @@ async function showFiles(
   const { language } = pageContext;
   const messages = filesMessages[language];
   const uploadUrl = routes.peopleListFiles(list.id);
-  const slots = sharedDocumentSlots(list, files, await loadReturnsElsewhere(deps, list, files));
+  const [season, returnsElsewhere] = await Promise.all([
+    deps.registry.findSeason(list.seasonId),
+    loadReturnsElsewhere(deps, list, files),
+  ]);
+  if (!season) throw new NotFound(`Season ${list.seasonId} of list ${list.id} was not found`);
+
+  const slots = sharedDocumentSlots(list, files, returnsElsewhere);
   const uploads = await prepareUploads(
     deps,
     { pageContext, query },
@@ -91,7 +102,8 @@ async function showFiles(
   return htmlReply(pageContext, CollectFilesPage, {
     ...uploads,
     slots,
-    reuseOffers: await loadOffers(deps, list, { files, pending: uploads.uploadStatus.pending }),
+    reuseOffers: await loadOffers(deps, list, season, { files, pending: uploads.uploadStatus.pending }),
+    isLastDay: season.closes === toLocalDate(deps.clock.now()),
     isReuseRefused: query.get("said") === "notReused",
     pageInfo: {
       over: `${messages.forAll(list.people)} · ${shortAwardName(list.award)[language]}`,
@@ -105,14 +117,13 @@ async function showFiles(
 async function loadOffers(
   deps: ListFilesDeps,
   list: PeopleList,
+  season: Season,
   uploads: Pick<Borrower, "files" | "pending">,
 ): Promise<ReuseOffer[]> {
-  const [season, returned] = await Promise.all([
-    deps.registry.findSeason(list.seasonId),
+  const [returned, listed] = await Promise.all([
     loadReturnedPapers(deps, list),
+    loadLatestNominations(deps, season, list.ownerId),
   ]);
-  if (!season) throw new NotFound(`Season ${list.seasonId} of list ${list.id} was not found`);
-  const listed = await loadLatestNominations(deps, season, list.ownerId);
   return loadReuseOffers(deps, { ...uploads, holder: list, returned }, listed);
 }
 

@@ -26,4 +26,7 @@ const follow = (event) => {
 addEventListener("dragover", follow);
 addEventListener("drop", follow);
 addEventListener("dragleave", () => mark(undefined));
-document.querySelector("[data-drop-hint]").hidden = false;
+
+const showHint = () => document.querySelector("[data-drop-hint]")?.removeAttribute("hidden");
+showHint();
+addEventListener("contentchange", showHint);

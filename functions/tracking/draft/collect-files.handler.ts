@@ -3,6 +3,7 @@ import { findIndependentWriter } from "#functions/nominations/achievement-report
 import { editFile } from "#functions/nominations/documents/edit-file.ts";
 import { fileEditRedirectSuffix } from "#functions/nominations/documents/files.rules.ts";
 import { discardUpload } from "#functions/nominations/documents/pending/pending-uploads.ts";
+import { refuseFileEdit } from "#functions/nominations/documents/refuse-file-edit.ts";
 import { reusePaper } from "#functions/nominations/documents/reuse/reuse-paper.ts";
 import { isEditable } from "#functions/nominations/dossier/editing.rules.ts";
 import { loadNominationForAuthor } from "#functions/nominations/dossier/find-nomination.ts";
@@ -26,6 +27,7 @@ const dependencies = [
   providers.hasher,
   providers.mailRecords,
   providers.nominations,
+  providers.peopleLists,
   providers.publicUrl,
   providers.registry,
   providers.sessions,
@@ -55,7 +57,7 @@ async function applyEdit(
   seat: PersonRole,
 ): Promise<Reply> {
   const { files, isRecorded } = await editFile(deps, id, { form, seat });
-  if (!isRecorded) return notRecorded(pageContext, routes.nominationFiles(id));
+  if (!isRecorded) return refuseFileEdit({ form, pageContext }, routes.nominationFiles(id), files);
   if (query.get("from") === "draft") return seeOther(routes.nomination(id));
   return seeOther(`${routes.nominationFiles(id)}${fileEditRedirectSuffix(form, files)}`);
 }

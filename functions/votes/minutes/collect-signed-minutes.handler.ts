@@ -4,7 +4,7 @@ import { currentFiles } from "#functions/nominations/documents/file-order.rules.
 import { parseBasicEdit, uploadReturnQuery } from "#functions/nominations/documents/files.rules.ts";
 import { repeatsFileEdit } from "#functions/nominations/documents/pages/repeated-edit.rules.ts";
 import { discardUpload, loadUploadStatus } from "#functions/nominations/documents/pending/pending-uploads.ts";
-import { notRecorded } from "#functions/platform/forms/late-answer.ts";
+import { refuseFileEdit } from "#functions/nominations/documents/refuse-file-edit.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -41,7 +41,8 @@ export async function collectSignedMinutes(
   const ownerId = minutesUploadOwner(id);
   if (method === "POST") {
     await discardUpload(deps, ownerId, form);
-    return (await editMinutes(deps, id, form)) ? seeOther(path) : notRecorded(pageContext, path);
+    if (await editMinutes(deps, id, form)) return seeOther(path);
+    return refuseFileEdit({ form, pageContext }, path, await deps.sessions.listMeetingFiles(id));
   }
 
   const files = await deps.sessions.listMeetingFiles(id);

@@ -22,7 +22,7 @@ export function SignedMinutesPage({ session, files, uploadStatus, uploadForm }: 
   const path = routes.sessionMinutes(session.id);
   return (
     <Layout title={messages.title} script="upload" refresh={uploadStatus?.refresh}>
-      <PendingUploads status={uploadStatus} />
+      <PendingUploads status={uploadStatus} hasRows />
       <PageHead title={messages.title} caption={`${session.bodyName} · ${session.title}`} lead={messages.lead} />
       <p>
         <ButtonLink href={routes.sessionMinutesPdf(session.id)} kind="secondary">

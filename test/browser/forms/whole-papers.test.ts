@@ -74,7 +74,7 @@ it.each([
   await check();
   const { fileName: name, mediaType: mimeType, bytes } = await createSampleScan("Hồ sơ");
   await page.locator("#whole-dossier-file").setInputFiles({ name, mimeType, buffer: Buffer.from(bytes) });
-  await page.locator("#whole-dossier .file").waitFor();
+  await page.locator("#whole-dossier .file-what > a").waitFor();
   if (award === "FLAG_PROVINCE") {
     await check();
     await page.locator("#score-sheet a[href$=scores]").click();

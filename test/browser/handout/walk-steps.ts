@@ -12,7 +12,6 @@ import { fetchEmailsTo } from "#infra/scenarios/demo/mailbox.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { officerOf } from "../support/cooperatives.ts";
 import { openBrowserPage } from "../support/open-browser-page.ts";
-import { skipReloadDelay } from "../support/skip-reload-delay.ts";
 
 export type StepPicture = {
   readonly step: HandoutStep;
@@ -38,7 +37,6 @@ const frameScript = readFileSync(join(import.meta.dirname, "frame-picture.js"), 
 export async function walkHandoutSteps(browser: Browser, home: string): Promise<StepPicture[]> {
   await using visit = await openBrowserPage(browser, home, { viewport, deviceScaleFactor: scale });
   const { page } = visit;
-  await skipReloadDelay(page);
   await page.addInitScript(frameScript);
   return [...(await signIn(page, home)), ...(await createDraft(page)), ...(await completeAndSubmit(page))];
 }

@@ -5,7 +5,6 @@ import { forwardPort } from "#test/support/forward-port.ts";
 import { chooseFileToCompare } from "./choose-file-to-compare.ts";
 import { findPageProblems } from "./find-page-problems.ts";
 import { openBrowserPage } from "./open-browser-page.ts";
-import { skipReloadDelay } from "./skip-reload-delay.ts";
 
 /** On a phone, the demonstration's bar keeps its tools behind a link. */
 async function openTools(page: Page) {
@@ -79,7 +78,6 @@ export async function followTour(browser: Browser, hostUrl: string, locale: keyo
     ...(locale === "en-US" && { viewport: { width: 1280, height: 800 } }),
   });
   const { page } = visit;
-  await skipReloadDelay(page);
   const origins = new Set<string>();
   page.on("request", (request) => origins.add(new URL(request.url()).origin));
   const names = steps.flat();

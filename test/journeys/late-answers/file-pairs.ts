@@ -1,3 +1,4 @@
+import { filesMessages } from "#functions/nominations/documents/files.messages.ts";
 import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { accepted } from "#test/rehearsal/cases.ts";
@@ -13,9 +14,10 @@ async function openMinutes({ host, url }: Stage, { as, path }: Page) {
   const browser = await signedInBrowser(url, as);
   let photoCount = 0;
 
-  /** Sends a photo through the form whose key has `part`. The script would add `ending`. */
-  const sendPhoto = async (part: string, { ending = "", query = "" } = {}) => {
-    const form = (await browser.open(path + query)).forms.find(({ fields }) => fields.get("key")?.includes(part))!;
+  /** Sends a photo through the first form of the minutes whose key has `part`. The script would add `ending`. */
+  const sendPhoto = async (part: string, ending = "") => {
+    const { forms } = await browser.open(path);
+    const form = forms.find(({ fields }) => ["/minutes/", part].every((one) => fields.get("key")?.includes(one)))!;
     form.fields.set("key", `${form.fields.get("key")}${ending}`);
     photoCount += 1;
     const bytes = aSealPicture(210 + photoCount);
@@ -34,7 +36,7 @@ const firstOfThree = `/0/of/3/${anId("f", 1)}`;
 /** The late form still names both missing pages, of which one has since arrived. */
 async function dropFilledGap(stage: Stage, page: Page) {
   const { sendPhoto, readGap } = await openMinutes(stage, page);
-  await sendPhoto("/minutes/", { ending: firstOfThree });
+  await sendPhoto("/minutes/", firstOfThree);
   const bothPages = await readGap();
   await sendPhoto("/1/of/3/");
   return opposite(page, await readGap(), bothPages);
@@ -53,7 +55,7 @@ export const filePairs: readonly Pair[] = [
       const page = await startDossier(stage, "Siu Tải Dở");
       const { sendPhoto, readGap, open } = await openMinutes(stage, page);
       await sendPhoto("/minutes/");
-      await sendPhoto("/replace/all", { ending: firstOfThree, query: "?replace=minutes" });
+      await sendPhoto("/replace/all", firstOfThree);
 
       const cut = await open();
       const newPageId = cut.links
@@ -64,6 +66,24 @@ export const filePairs: readonly Pair[] = [
         first: { ...page, fields: { restore: readValue(cut, "restore") } },
         late: [await readGap(), { remove: newPageId }].map((fields) => ({ ...page, fields })),
       };
+    },
+  },
+  {
+    name: "a replacement is dropped after its check has ended",
+    routes: ["/nominations/{id}/files"],
+    prepare: async (stage) => {
+      const page = await startDossier(stage, "Siu Bỏ Muộn");
+      const { sendPhoto, open } = await openMinutes(stage, page);
+      await sendPhoto("/minutes/");
+      await sendPhoto("/replace/all");
+
+      const id = readValue(await open(), "turn");
+      return opposite(
+        page,
+        { turn: id, to: "90" },
+        { waiting: "minutes", remove: id },
+        { says: filesMessages.vi.lateDrop.replaced },
+      );
     },
   },
   {
