@@ -170,3 +170,8 @@ it("prepares the headings of a kind of table once, however many rows look like a
   readRowsByHeader({ rows, merges: [], hiddenColumns: [], delimited: true }, spec);
   expect(aliases).toHaveBeenCalledOnce();
 });
+
+it.each(["6,100,000,001", "6.100.000.001", "6 100 000 001"])("reads the tax code %s as its digits", async (code) => {
+  const table = await uploadTable(`Tên HTX;Mã số thuế\nHTX Sen;${code}`, cooperativesTable);
+  expect(table.outcome === "read" && readSheetRows(table.rows)).toMatchObject([{ number: "6100000001" }]);
+});

@@ -20,7 +20,9 @@ const cleanRecord = /(?:không|chưa)(?: từng)? (?:bị|vi phạm)[^,;.]*/giu;
 const negatedVerdict = /\b(?:khong|chua|ko) (?:dat|du|duoc|de nghi|dong y)\b/u;
 const departure =
   /\b(?:(?:nghi|ve) huu|huu tri|(?:nghi|thoi) (?:viec|cong tac|giu chuc|tham gia|che do)|chuyen (?:cong tac|di|sang)|dieu dong|khong con|mien nhiem|cach chuc|qua doi|tu tran|da (?:mat|nghi|chuyen|thoi))\b/u;
-const closure = /\b(?:giai the|pha san|(?:ngung|tam dung|nghi|cham dut|khong con|khong) (?:hoat dong|hd))\b/u;
+/** A merit may have "giải thể thao", "đột phá sản xuất" or "không ngừng hoạt động". */
+const closure =
+  /\b(?:giai the(?! thao| duc| gioi)|(?<!dot )pha san|(?:(?<!khong )ngung|tam dung|(?<!hoi )nghi|cham dut|khong con|khong) (?:hoat dong|hd))\b/u;
 const pauseOrMerger = /\b(?:tam (?:ngung|dung|nghi)|dung hoat dong|s(?:ap|at) nhap|hop nhat|thu hoi|xoa ten)\b/u;
 
 const hasWords = (line: string, pattern: RegExp): boolean => pattern.test(normaliseForSearch(line));
