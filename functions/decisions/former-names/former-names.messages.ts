@@ -3,7 +3,7 @@ import { defineMessages } from "#functions/platform/messages/catalogue.ts";
 export const formerNameMessages = defineMessages({
   vi: {
     title: "Tên trước khi sửa",
-    lead: "Tùy câu trả lời, khen thưởng ghi hai tên được tính chung hay riêng khi xét điều kiện và tính tiền thưởng. Văn bản đã ký không thay đổi.",
+    lead: "Tùy tên cũ là của ai, khen thưởng ghi hai tên được tính chung hay riêng khi xét điều kiện và tính tiền thưởng. Văn bản đã ký không thay đổi.",
     individual: {
       question: (name: string) => `“${name}” có phải tên của một người khác trong đơn vị không?`,
       own: "Không, vẫn là người này",
@@ -26,12 +26,13 @@ export const formerNameMessages = defineMessages({
       question: (name: string, position: string) =>
         `Người này có chức vụ ${position}. Tên mới “${name}” đã có khen thưởng hoặc hồ sơ với chức vụ khác. Đó có phải một người khác trùng tên không?`,
       awards: (list: string) => `Khen thưởng và hồ sơ mang tên này: ${list}.`,
+      noMoney: "Câu trả lời này không làm thay đổi tiền thưởng.",
       awaited: "đang đề nghị",
       own: "Không, chỉ là một người",
       another: "Có, là hai người trùng tên",
       hints: {
-        own: "Các khen thưởng này được tính chung khi xét điều kiện và tính tiền thưởng.",
-        another: "Khen thưởng và tiền thưởng của mỗi người được tính riêng.",
+        own: "Các khen thưởng này được tính chung khi xét điều kiện.",
+        another: "Khen thưởng của mỗi người được tính riêng khi xét điều kiện.",
       },
       unchosen: (name: string) => `Chọn câu trả lời: “${name}” ở hai chức vụ là một người hay hai người`,
       states: {
@@ -53,7 +54,7 @@ export const formerNameMessages = defineMessages({
   },
   en: {
     title: "Names before a correction",
-    lead: "The answer decides which awards count together for eligibility and prize money. No signed paper changes.",
+    lead: "Whose the old name is decides which awards count together for eligibility and prize money. No signed paper changes.",
     individual: {
       question: (name) => `Is “${name}” the name of another person in the unit?`,
       own: "No, it is the same person",
@@ -76,12 +77,13 @@ export const formerNameMessages = defineMessages({
       question: (name, position) =>
         `This awardee’s post is ${position}. The new name “${name}” has awards or dossiers under another post. Is that another person of the same name?`,
       awards: (list) => `Awards and dossiers in that name: ${list}.`,
+      noMoney: "This answer changes no prize money.",
       awaited: "not yet decided",
       own: "No, it is one person",
       another: "Yes, two people have this name",
       hints: {
-        own: "These awards count together, for eligibility and prize money.",
-        another: "Each person’s awards and prize money count apart.",
+        own: "These awards count together for eligibility.",
+        another: "Each person’s awards count apart for eligibility.",
       },
       unchosen: (name) => `Say whether “${name}” in the two posts is one person or two`,
       states: {

@@ -80,11 +80,28 @@ it("shows its signer what a revocation recovers, and that the kept title is bein
   const draft = await world.deps.draftAmendment(higher, "revoke");
   const { text } = await world.deps.presentToSigner(draft);
   expect([parseRecovered(text), text.includes("cũng đang được trình hủy bỏ")]).toEqual([1_770_000, false]);
-  expect(text).toContain("không phải 2.530.000 đồng");
+  expect(await world.readRecoveryTable(draft)).toEqual([[2_530_000, 760_000, 1_770_000]]);
 
   await world.deps.draftAmendment(lower, "revoke");
   expect((await world.openPage(draft)).text).toContain("cũng đang được trình hủy bỏ");
   expect(await readPrizes(lower, higher)).toEqual([760_000, 1_770_000]);
+});
+
+it("tabulates every awardee, also one who keeps nothing", async () => {
+  const revocation = await world.revoke(await world.grant(titles.higher, hien));
+  expect(await world.readRecoveryTable(revocation)).toEqual([[2_530_000, 0, 2_530_000]]);
+});
+
+it("strikes a kept sum that a later revocation recovered, cites that paper, and keeps its own total", async () => {
+  const [lower, higher] = [await world.grant(titles.lower, hien), await world.grant(titles.higher, hien)];
+  const first = await world.revoke(higher);
+  expect((await world.openPage(first)).html).not.toContain("<s>");
+
+  await world.revoke(lower);
+  const { html, text } = await world.openPage(first);
+  expect(html).toMatch(/<s><span[^>]*>760\.000 đồng/u);
+  expect(text).toMatch(/số 01\/QĐ-LMHTXVN sau đó cũng bị hủy bỏ\. .* số 04\/QĐ-LMHTXVN/u);
+  expect([text.includes("Còn danh hiệu"), parseRecovered(text)]).toEqual([false, 1_770_000]);
 });
 
 it("counts a restored revocation from its day, although its own record is a draft again", async () => {
