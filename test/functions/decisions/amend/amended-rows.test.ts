@@ -2,8 +2,11 @@
 
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { type AmendmentInput, startAmendment } from "#functions/decisions/amend/start-amendment.ts";
+import { readSignedFile } from "#functions/decisions/archive/archived-decisions.ts";
+import { findSignedMismatches } from "#functions/decisions/archive/signed-record.rules.ts";
 import { composeDecision } from "#functions/decisions/document/compose-decision.ts";
 import type { Decision } from "#schemas/decision.ts";
+import { DecisionDocument } from "#schemas/documents/document.ts";
 import { formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { decisionPageFixture } from "../page-fixture.ts";
 
@@ -50,6 +53,9 @@ const rename = ({ awardees }: Decision, row: number, to: string) =>
 
 const compose = (amendment: Decision) =>
   composeDecision(deps, amendment, { signer: { name: "Nguyễn Văn Ký" }, day: "2022-11-10", mode: "draft" });
+
+const citeCorrection = (number: number) =>
+  `đã được đính chính tại Quyết định số ${formatDecisionNumber(number)} ngày 10 tháng 11 năm 2022`;
 
 const readFirstArticle = async (amendment: Decision) => (await compose(amendment)).articles[0]!.paragraphs;
 
@@ -100,6 +106,35 @@ it("gives each namesake's number in the appendix of a partial revocation, unless
 
   const older = await compose({ ...revocation, amends: { ...revocation.amends!, rows: undefined } });
   expect(JSON.stringify(older.appendix)).not.toContain("note");
+});
+
+it("cites a line's corrections in its revocation, unless that was drafted without them", async () => {
+  const original = await issueForNamesakes(2);
+  await deps.publish(await draftAmendment(original, { changes: [rename(original, 2, "Lê Văn Ân")] }));
+  const nominationIds = original.awardees.map(({ nominationId }) => nominationId);
+  const revocation = await draftAmendment(original, { act: "revoke", nominationIds });
+  const readNotes = async (one: Decision) => (await compose(one)).articles[0]!.awardees!.map(({ note }) => note);
+  expect(await readNotes(revocation)).toEqual([undefined, citeCorrection(2)]);
+
+  const lines = revocation.amends!.lines.map(({ note: _note, ...line }) => line);
+  expect(await readNotes({ ...revocation, amends: { ...revocation.amends!, lines } })).toEqual([undefined, undefined]);
+});
+
+it("cites the last three corrections in a revocation's appendix, which is then issued and verifies", async () => {
+  const original = await issueForNamesakes(8);
+  for (const name of ["Lê Văn Ân", "Lê Văn Ấn", "Lê Văn Ẩn", "Lê Văn Anh"])
+    await deps.publish(await draftAmendment(original, { changes: [rename(original, 1, name)] }));
+  const nominationIds = original.awardees.slice(0, 7).map(({ nominationId }) => nominationId);
+  const revocation = await draftAmendment(original, { act: "revoke", nominationIds });
+
+  const note = `tại số thứ tự 01, ${[3, 4, 5].map(citeCorrection).join("; ")}`;
+  expect(DecisionDocument.parse(await compose(revocation)).appendix?.rows[0]).toMatchObject({
+    name: "Lê Văn Anh",
+    note,
+  });
+  const issued = await deps.publish(revocation);
+  const { paper } = (await readSignedFile(deps, issued.file!))!;
+  expect(findSignedMismatches(issued, { ...paper, record: paper.record! })).toEqual([]);
 });
 
 it("keeps the wording of a correction that was drafted before data format 19", async () => {
