@@ -8,6 +8,9 @@ import { unpackOldFolder } from "./old-folder.ts";
 
 afterAll(closeBrowsers);
 
+/** Format 22's release counted a title that may be a namesake's. Its row now has two sums, and is left out of the total. */
+const laterTexts: Record<string, string> = { "2.980.000 đồng": "1.490.000 đồng (chưa gồm 1 trường hợp trùng họ tên" };
+
 it.each([
   { name: "format-15-open-vote", what: "the entered deadlines", pageCount: 4 },
   { name: "format-16-open-vote", what: "the council's day and a missed deadline", pageCount: 3 },
@@ -31,6 +34,6 @@ it.each([
   for (const { email, path, texts } of pages) {
     const reader = await signedInBrowser(host.url, email);
     const { text } = await reader.open(path);
-    for (const expected of texts) expect(text, path).toContain(expected);
+    for (const expected of texts) expect(text, path).toContain(laterTexts[expected] ?? expected);
   }
 });
