@@ -4,7 +4,7 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import type { Session, SessionResult } from "#schemas/votes/session.ts";
 import type { VoteRule } from "#schemas/votes/vote-rule.ts";
 import { finalResults } from "../results/results.rules.ts";
-import { type PublishedResult, publishedResults } from "../results/secrecy.rules.ts";
+import { hadEnoughBallots, type PublishedResult, publishedResults } from "../results/secrecy.rules.ts";
 import { sessionRule } from "../session/applicable-rule.rules.ts";
 import { describeBasis, describeFailing } from "../session/describe-rule.rules.ts";
 import { voteMessages } from "../session/votes.messages.ts";
@@ -54,11 +54,8 @@ function describeAwardThreshold(session: Session, award: AwardCode): string[] {
   return parts.length === 0 ? [] : [`${awardNameOn(award, toLocalDate(session.opensAt))}: ${parts.join("; ")}.`];
 }
 
-/** No number of votes would have won in a round without a quorum, or for a nominee with too few ballots. */
-export function statesVotesNeeded(session: Session, { quorate }: SessionResult, nominee: PublishedResult): boolean {
-  const hasTooFewBallots = nominee.why === "no-quorum" && !nominee.isFailedBySilence;
-  return (quorate && !hasTooFewBallots) || keepsOlderWording(session);
-}
+export const statesVotesNeeded = (session: Session, round: SessionResult, nominee: PublishedResult): boolean =>
+  hadEnoughBallots(round, nominee) || keepsOlderWording(session);
 
 export function formatShare(passing: VoteRule["passing"]): string {
   if (passing === "majority") return messages.majority;

@@ -43,7 +43,7 @@ const submission = {
 
 it("tells apart two proposals of one unit where an answer grants another award", () => {
   const form = JSON.stringify(answerForm("vi", submission, [], "2022-10-10").blank());
-  expect(form).toContain("HTX Pô Kô, được trình Cờ thi đua của UBND tỉnh");
+  expect(form).toContain("HTX Pô Kô, được trình Cờ thi đua của UBND cấp tỉnh");
   expect(form).toContain("HTX Pô Kô, được trình Bằng khen của Thủ tướng Chính phủ");
 });
 

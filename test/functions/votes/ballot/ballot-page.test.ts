@@ -174,3 +174,9 @@ describe("the ballot page with sixty nominees", () => {
     expect(main.replace(/<[^>]+>/g, "")).not.toMatch(/[ăâđêôơưạảấầẩẫậắằẳẵặẹẻẽếềểễệỉịọỏốồổỗộớờởỡợụủứừửữựỳỵỷỹ]/i);
   });
 });
+
+it("names the tie on a second round's ballot, in place of the note for the first", () => {
+  const html = renderBallot("vi", { session: { ...session, round: 2, note: "Cụm có ba cờ." } });
+  expect(html).toContain("xếp ngang nhau ở vị trí cuối cùng");
+  expect(html).not.toContain("Cụm có ba cờ.");
+});

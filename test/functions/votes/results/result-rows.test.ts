@@ -1,8 +1,10 @@
 import { parse } from "node-html-parser";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { ResultCard } from "#functions/votes/results/result-rows.page.tsx";
+import { sessionRule } from "#functions/votes/session/applicable-rule.rules.ts";
+import type { Session } from "#schemas/votes/session.ts";
 import { aSessionWithResults, type Vote } from "#test/support/a-session-with-results.ts";
-import { aCandidate, aSession } from "#test/support/a-session.ts";
+import { aCandidate, anId, aSession } from "#test/support/a-session.ts";
 import { renderPage } from "#test/support/render-component.tsx";
 
 function renderRows(votes: readonly Vote[]) {
@@ -65,9 +67,54 @@ it("draws returns directly after agreements", () => {
 it("gives withheld counts neither a bar nor a figure", () => {
   const rows = renderRows([["agree", "disagree"], undefined, undefined, undefined, undefined]);
   expect(rows.map((row) => [row.querySelector(".bar-chart"), row.querySelector(".legend")?.text.trim()])).toEqual([
-    [null, "Absent 4 Needed 4/5"],
-    [null, "Absent 4 Needed 4/5"],
+    [null, "Absent 4"],
+    [null, "Absent 4"],
   ]);
+});
+
+it("keeps the number needed for a nominee that waits for a silent member", () => {
+  const candidates = [aCandidate(1, { award: "FIGHTER_SECTOR" })];
+  const open = aSession({}, { body: "council", candidates });
+  const rules = {
+    FIGHTER_SECTOR: { ...sessionRule(open, "FIGHTER_SECTOR", "2022-10-10"), secondChance: true },
+  } as const;
+  const ballots = [["agree"], ["agree"], ["agree"], ["agree"], undefined];
+  const session = aSessionWithResults({ ...open, rules }, [{ votes: ballots }]);
+  const legend = parse(renderPage(ResultCard, { session }, { language: "en" })).querySelector(".legend");
+  expect(legend?.text.trim()).toBe("Absent 1 Needed 5/5");
+});
+
+describe("after a tie", () => {
+  const open = aSession({ voters: 4, nominees: 3 }, { flagPlaces: 2 });
+  const rules = { FLAG_VCA: { ...sessionRule(open, "FLAG_VCA", "2022-10-10"), ranking: "least-dissent" } } as const;
+  const [first, second] = [
+    ["agree", "disagree"],
+    ["disagree", "agree"],
+  ];
+  const threeOfFour = [["agree", "agree"], ["agree", "agree"], first, second].map((vote) => ["agree", ...vote]);
+  const readRows = (session: Session) =>
+    parse(renderPage(ResultCard, { session }, { language: "en" })).querySelectorAll(".result");
+
+  it("names each row's round, and no number needed in the round that only ranks", () => {
+    const session = aSessionWithResults({ ...open, rules }, [
+      { votes: threeOfFour },
+      { votes: [first, first, first, second] },
+    ]);
+    expect(readRows(session).map((row) => row.querySelector(".legend")?.text.trim())).toEqual([
+      "Round 1: Agree 4 Needed 3/4",
+      "Round 2: Agree 3 Do not agree 1",
+      "Round 2: Agree 1 Do not agree 3",
+    ]);
+  });
+
+  it("gives no rank to those between whom the chair chose", () => {
+    const tied = aSessionWithResults({ ...open, rules }, [
+      { votes: threeOfFour },
+      { votes: [first, first, second, second] },
+    ]);
+    const chairDecision = { by: "voter-1", name: "Ủy viên 1", at: open.closesAt, chosen: [anId("n", 2)], reason: "-" };
+    expect(readRows({ ...tied, chairDecision }).map(({ text }) => text.includes("Rank"))).toEqual([true, false, false]);
+  });
 });
 
 it.each([
