@@ -24,7 +24,8 @@ export async function suggestAwardYear(
   const seasons = await registry.listSeasons(province?.allianceId);
   const current = findCurrentAnnualSeason(seasons, today);
   if (current) return current.year;
-  if (seasons.length > 0) return province ? suggestFurtherYear(seasons, today) : thisYear;
+  if (province && hasAnnualSeason(seasons)) return suggestFurtherYear(seasons, today);
+  if (!province && seasons.length > 0) return thisYear;
   if (!isFirstQuarter(today)) return thisYear;
 
   const [hasPreparedLastYear, hasPreparedThisYear] = await Promise.all([
@@ -41,6 +42,10 @@ export function suggestFurtherYear(seasons: readonly Pick<Season, "kind" | "year
   const isLastYearNext = Math.max(...annualYears) === thisYear - 2;
   return isFirstQuarter(today) && isLastYearNext ? thisYear - 1 : thisYear;
 }
+
+/** A thematic or ad-hoc season does not show in which month a province decides its yearly awards. */
+export const hasAnnualSeason = (seasons: readonly Pick<Season, "kind">[]): boolean =>
+  seasons.some(({ kind }) => kind === "annual");
 
 const isFirstQuarter = (day: LocalDate): boolean => day <= `${yearOf(day)}-03-31`;
 
