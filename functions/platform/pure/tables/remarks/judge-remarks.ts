@@ -25,15 +25,20 @@ export type RemarkColumn = {
   readonly stated: readonly JudgedRemark[];
   /** It marks the rows that belong on the list, as "Đạt" and "Đang hoạt động" do. */
   readonly isApproval: boolean;
+  /** A bare "Không" in it may turn its row down, as under "Kết quả". */
+  readonly isOutcome: boolean;
   /** It is about its row as it is now. */
   readonly isStatus: boolean;
 };
+
+const outcomeHeading = /^(?:ket qua|ket luan|tinh trang|trang thai|cong tac$|dat ?\/)/u;
 
 export function readRemarkColumn(heading: string, roster: Roster): RemarkColumn {
   const words = normaliseForSearch(heading).replace(/^dang /u, "");
   // "Khen thưởng" may list earlier awards.
   const isApproval = !words.startsWith("khen") && statesRefusal(`khong ${words}`, roster.kind, roster.thisYear);
-  return { heading, stated: judgeText(heading, roster), isApproval, isStatus: isStatusHeading(heading) };
+  const isOutcome = outcomeHeading.test(words);
+  return { heading, stated: judgeText(heading, roster), isApproval, isOutcome, isStatus: isStatusHeading(heading) };
 }
 
 /** Judges a cell in a column that is not part of the record, and quotes it with its heading. */
@@ -45,7 +50,8 @@ export function judgeCell(text: string, column: RemarkColumn, roster: Roster): J
 function judgeAnswer(text: string, column: RemarkColumn, roster: Roster): readonly JudgedRemark[] {
   const answer = normaliseForSearch(text);
   if (isTick(text) || answer === "co") return column.stated;
-  if (answer === "khong") return column.isApproval ? [{ quote: text, refuses: true }] : [];
+  if (answer === "khong")
+    return column.isApproval || column.isOutcome ? [{ quote: text, refuses: column.isApproval }] : [];
   if (answer === "0") return column.isApproval ? [{ quote: text, refuses: false }] : [];
 
   const own = judgeText(text, roster);
@@ -60,7 +66,13 @@ export function judgeOwnCell(text: string, isName: boolean, { kind, thisYear }: 
   if (!isName && statesRefusal(text, kind, thisYear)) return [{ quote: Line.parse(text), refuses: true }];
 
   const [, ending] = /(?:\(|\n| [-–] )([^(\n]+)$/u.exec(text.slice(-200)) ?? [];
-  if (ending === undefined) return [];
+  if (ending === undefined) return judgeLastClause(text, { kind, thisYear });
   const judged = judgeText(ending.replace(/\)$/u, ""), { kind, thisYear });
   return isName ? judged : judged.map(toHint);
+}
+
+/** Nothing sets such a clause apart from the record, as in "HTX Sen đã giải thể", so even a plain one is only a hint. */
+function judgeLastClause(text: string, roster: Roster): JudgedRemark[] {
+  const [, clause = ""] = /(?:[,.;] |(?<!\p{L})(?=đã ))([^,.;]+)\.?$/iu.exec(text.slice(-200).normalize("NFC")) ?? [];
+  return statesRefusal(clause, roster.kind, roster.thisYear) ? [{ quote: Line.parse(clause), refuses: false }] : [];
 }
