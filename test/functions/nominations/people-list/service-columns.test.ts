@@ -10,7 +10,9 @@ async function read(heading: string, cell: string, achievements = merit) {
   if (table.outcome !== "read") throw new Error(`The list was refused: ${table.outcome}`);
 
   const isCalledUnread = JSON.stringify(table.notes).includes(heading);
-  return { achievements: parsePeopleSheet(table.rows).personRows[0]?.person.achievements, isCalledUnread };
+  const { personRows, notes } = parsePeopleSheet(table.rows);
+  const dropped = notes.find(({ kind }) => kind === "service-cells")?.examples;
+  return { achievements: personRows[0]?.person.achievements, isCalledUnread, dropped };
 }
 
 it.each([
@@ -21,6 +23,12 @@ it.each([
   ["Thời gian công tác", "3/2001-5/2022"],
   ["Xếp loại năm 2021", "Hoàn thành xuất sắc nhiệm vụ"],
   ["Kết quả đánh giá", "HTXSNV"],
+  ["Năm công tác", "22"],
+  ["Số năm CT", "22 năm (quy đổi)"],
+  ["Xếp loại 2021", "Chưa hoàn thành"],
+  ["Xếp loại 2021", "Trung bình"],
+  ["Xếp loại 2021", "Yếu"],
+  ["Xếp loại 2021", "Lao động tiên tiến"],
 ])("puts %s (%s) before the achievements", async (heading, cell) => {
   expect(await read(heading, cell)).toEqual({ achievements: `${heading}: ${cell}\n${merit}`, isCalledUnread: false });
 });
@@ -38,6 +46,11 @@ it.each(["064185001234", "0912 345 678", "0912-345-678", "12/03/1975", "1975-03-
     expect((await read("Số năm công tác", cell)).achievements).toBe(merit);
   },
 );
+
+it("says which cell it did not keep, without storing its text", async () => {
+  const { dropped } = await read("Thời gian công tác", "Từ 01/03/2001 đến nay");
+  expect(dropped).toEqual([{ at: "2", text: "Thời gian công tác" }]);
+});
 
 it("does not let the years stand in for missing achievements", async () => {
   expect((await read("Số năm công tác", "22", "")).achievements).toBe("");
