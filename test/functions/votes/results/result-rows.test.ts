@@ -86,7 +86,9 @@ it("keeps the number needed for a nominee that waits for a silent member", () =>
 
 describe("after a tie", () => {
   const open = aSession({ voters: 4, nominees: 3 }, { flagPlaces: 2 });
-  const rules = { FLAG_VCA: { ...sessionRule(open, "FLAG_VCA", "2022-10-10"), ranking: "least-dissent" } } as const;
+  const rules = {
+    FLAG_VCA: { ...sessionRule(open, "FLAG_VCA", "2022-10-10"), passing: "majority", ranking: "least-dissent" },
+  } as const;
   const [first, second] = [
     ["agree", "disagree"],
     ["disagree", "agree"],
