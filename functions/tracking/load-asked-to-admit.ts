@@ -13,7 +13,8 @@ export async function loadAskedToAdmit(
   viewer: Viewer,
   { nomination, owner }: NominationStatus,
 ): Promise<AskedToAdmit | undefined> {
-  if (!owner.joining || owner.joining.answer) return undefined;
+  const isWaiting = owner.joining !== undefined && owner.joining.answer === undefined;
+  if (!isWaiting) return undefined;
 
   const [work] = joinWork(await loadJoinRecord(deps, owner), deps.clock.now());
   if (!work) return undefined;
