@@ -2,6 +2,13 @@ import type { Instant } from "#schemas/primitives.ts";
 import { workingDayStart, workingSecondsBetween } from "#schemas/values/working-days.ts";
 import type { SessionHead } from "#schemas/votes/session.ts";
 
+/** The time in which no signer is emailed, unless he asks for his link or the desk reminds him. */
+export type Proofreading = {
+  readonly vote: Pick<SessionHead, "id" | "title">;
+  readonly endsAt: Instant;
+  readonly isOver: boolean;
+};
+
 const minProofreadingSeconds = 4 * 3600;
 
 /**

@@ -1,10 +1,6 @@
 import type { Deps } from "#functions/ports/deps.ts";
-import type { Concern } from "#schemas/nominations/concern.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { listCandidateConcerns } from "../../ballot/groups/candidate-concerns.rules.ts";
-
-/** By nomination id, for the nominees who are on hold. */
-export type Holds = ReadonlyMap<string, Concern>;
+import { type Holds, listCandidateConcerns } from "../../ballot/groups/candidate-concerns.rules.ts";
 
 /** Loads the holds that an open session's ballot shows, with one request however long its list is. */
 export async function loadHolds(
