@@ -2,7 +2,7 @@ import type { MinutesMember } from "#schemas/documents/minutes-document.ts";
 import { lowerFirst } from "#schemas/values/letter-case.ts";
 import { isVietnameseSyllable } from "#schemas/values/syllables.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { meetingMessages } from "../session/meeting.messages.ts";
+import { meetingMessages } from "../session/meeting/meeting.messages.ts";
 import { describeRecusalGround } from "../session/recusal.messages.ts";
 import { minutesMessages as messages } from "./minutes.messages.ts";
 

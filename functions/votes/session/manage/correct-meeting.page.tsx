@@ -7,8 +7,8 @@ import { FormProblems } from "#functions/platform/forms/form.page.tsx";
 import type { FormState } from "#functions/platform/forms/form.rules.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import type { Session } from "#schemas/votes/session.ts";
-import { MeetingFields } from "../meeting-fields.page.tsx";
-import { meetingMessages } from "../meeting.messages.ts";
+import { MeetingFields } from "../meeting/meeting-fields.page.tsx";
+import { meetingMessages } from "../meeting/meeting.messages.ts";
 
 type Props = {
   readonly session: Session;

@@ -5,7 +5,7 @@ import { secondsBetween, toLocalDate } from "#schemas/values/dates.ts";
 import type { Candidate, Session } from "#schemas/votes/session.ts";
 import { findEarlierCancellations } from "../cancellation.rules.ts";
 import { selectListRules } from "../contested-list.rules.ts";
-import { toMeeting } from "../meeting-form.rules.ts";
+import { toMeeting } from "../meeting/meeting-form.rules.ts";
 import type { SessionBody } from "../session-body.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 import { voteMessages } from "../votes.messages.ts";

@@ -6,7 +6,7 @@ import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
 import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { loadEarlyVote } from "../early/load-early-vote.ts";
-import { validateAttendees } from "../meeting-form.rules.ts";
+import { validateAttendees } from "../meeting/meeting-form.rules.ts";
 import type { WaitingListWithHistory } from "../session-nominations.ts";
 import { buildSession, type OpenSessionInput, type Selection, type VotingList } from "./build-session.ts";
 import { type SessionEligibility, checkSessionEligibility } from "./check-session-eligibility.ts";

@@ -5,9 +5,9 @@ import type { RoundExtension } from "#schemas/votes/session-actions.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { seatMessages } from "../../seats/seats.messages.ts";
 import { listSeatHandovers } from "../../seats/seats.rules.ts";
-import { formatAgenda } from "../agenda.rules.ts";
 import { blocVoteMessages } from "../bloc-votes.messages.ts";
 import { sessionActionMessages } from "../manage/session-actions.messages.ts";
+import { formatAgenda } from "../meeting/agenda.rules.ts";
 
 type SessionFact = { readonly label: string; readonly value: string };
 

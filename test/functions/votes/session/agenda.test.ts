@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { formatAgenda, removeListMarker } from "#functions/votes/session/agenda.rules.ts";
+import { formatAgenda, removeListMarker } from "#functions/votes/session/meeting/agenda.rules.ts";
 
 it.each([
   "1. Khai mạc",

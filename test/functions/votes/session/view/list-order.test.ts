@@ -4,7 +4,7 @@ import { ballotForm } from "#functions/votes/ballot/ballot-form.rules.ts";
 import { BallotPage } from "#functions/votes/ballot/ballot.page.tsx";
 import { buildBallotPaper } from "#functions/votes/ballot/ballot.rules.ts";
 import { withGroups } from "#functions/votes/ballot/groups/groups.rules.ts";
-import { ReadAheadPage } from "#functions/votes/ballot/read-ahead.page.tsx";
+import { ReadAheadPage } from "#functions/votes/ballot/reading/read-ahead.page.tsx";
 import { buildCouncilPapers } from "#functions/votes/papers/council-papers.rules.ts";
 import { compareForCouncil } from "#functions/votes/session/view/list-order.rules.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
