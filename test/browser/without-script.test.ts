@@ -32,7 +32,7 @@ const uploadFile = async (page: Page, { slot, fileName, mediaType, bytes }: Doss
   await press(page, page.locator(`form:has(#${slot}-file) button.button`));
   // The page refreshes itself while the upload is inspected, which would drop the focus. One
   // selector checks both conditions, because neither element exists between two loads.
-  await page.locator(`html:not(:has(meta[http-equiv=refresh])) #${slot} .file a`).waitFor();
+  await page.locator(`html:not(:has(meta[http-equiv=refresh])) #${slot} .file-what > a`).waitFor();
 };
 
 it("lets an officer nominate on a phone using only the keyboard, without JavaScript", async () => {
