@@ -46,7 +46,7 @@ export function listUnreachedVoters(
 ): RoundVoter[] {
   const roundStartedAt = invitationTime(session);
   const invitationRecords = records.filter(
-    ({ at, kind }) => invitationKinds.has(kind) && at >= addSeconds(roundStartedAt, -60),
+    (record) => isInvitation(record, session) && record.at >= addSeconds(roundStartedAt, -60),
   );
   const latest = latestMailPerRecipient(
     invitationRecords.filter((record) => record.state === "sent" || hasMailFailed(record)),
@@ -62,6 +62,11 @@ export function listUnreachedVoters(
       return deputy ? { personId: deputy.deputyId, name: deputy.name } : { personId, name };
     })
     .filter(({ personId }) => !reached.has(personId));
+}
+
+/** A reminder that came before the start gave her the link in time. One that failed takes no earlier link away. */
+function isInvitation({ kind, state, at, sentAt = at }: MailRecord, { opensAt }: Session): boolean {
+  return invitationKinds.has(kind) || (kind === "ballot-reminder" && state === "sent" && sentAt <= opensAt);
 }
 
 /**

@@ -63,3 +63,19 @@ describe("a member counts as reached", () => {
     expect(unreachedNames(invitation({ sentAt: opened }), invitation({ ...next, at }))).toEqual([]);
   });
 });
+
+describe("a member of a scheduled vote", () => {
+  const calledAt = "2022-10-03T01:00:00.000Z";
+  const beforeStart = "2022-10-10T00:00:00.000Z";
+  const link = { id: "ballot-reminder-1", kind: "ballot-reminder", at: beforeStart, sentAt: beforeStart } as const;
+
+  it.each([
+    ["is reached by the link before the start, although her invitation bounced", "bounced", {}, 0],
+    ["stays unreached if that link bounced too", "bounced", { state: "bounced" }, 1],
+    ["stays unreached if that link left after the start", "bounced", { sentAt: "2022-10-10T01:01:00.000Z" }, 1],
+    ["stays reached if only that link bounced", "sent", { state: "bounced" }, 0],
+  ] as const)("%s", (_who, state, delivery, count) => {
+    const records = [invitation({ at: calledAt, state }), invitation({ ...link, ...delivery })];
+    expect(listUnreachedVoters({ ...session, calledAt }, records, [])).toHaveLength(count);
+  });
+});
