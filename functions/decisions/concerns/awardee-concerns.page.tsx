@@ -6,12 +6,13 @@ import { usePageContext } from "#functions/platform/components/use-page-context.
 import { abridgeNames } from "#functions/platform/messages/long-list.messages.ts";
 import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { findDeskSeat } from "#functions/platform/pure/permissions.ts";
-import type { Decision } from "#schemas/decision.ts";
+import type { Awardee, Decision } from "#schemas/decision.ts";
 import type { Concern } from "#schemas/nominations/concern.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { isAboutUnit, needsOwnAnswer } from "#schemas/rules/concerns.rules.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
+import { mentionsProvince, withProvince } from "#schemas/values/province-name.ts";
 import { awardeeConcernMessages } from "./awardee-concerns.messages.ts";
 import { type AwardeeConcerns, selectBlocked } from "./awardee-concerns.rules.ts";
 
@@ -40,10 +41,11 @@ export function AwardeeConcernsCard({ decision, listed }: Props) {
 
 export function toRoster({ listed, dossierUrl }: RosterSource, pageContext: PageContext): NomineeConcerns[] {
   const isDesk = findDeskSeat(pageContext.viewer) !== undefined;
-  return listed.map(
-    ({ awardee: { nominationId: id, nominee, organisationName, province, renamed }, concerns, isOwnCase }) => ({
+  return listed.map(({ awardee, concerns, isOwnCase }) => {
+    const { nominationId: id, nominee, province, renamed } = awardee;
+    return {
       name: labelNominee({ name: renamed?.name ?? nominee.name, position: renamed?.position ?? nominee.position }),
-      about: nominee.kind === "individual" ? `${renamed?.workplace ?? organisationName}, ${province}` : province,
+      about: describePlace(awardee),
       province,
       href: dossierUrl?.(id) ?? (isDesk ? routes.nomination(id) : undefined),
       concerns,
@@ -59,8 +61,13 @@ export function toRoster({ listed, dossierUrl }: RosterSource, pageContext: Page
           )}
         </>
       ),
-    }),
-  );
+    };
+  });
+}
+
+function describePlace({ nominee, organisationName, province, renamed }: Awardee): string | undefined {
+  if (nominee.kind === "individual") return withProvince(renamed?.workplace ?? organisationName, province);
+  return mentionsProvince(renamed?.name ?? nominee.name, province) ? undefined : province;
 }
 
 export function RedraftNotice({ decision, listed }: Props) {

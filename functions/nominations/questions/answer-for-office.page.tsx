@@ -10,6 +10,7 @@ import { formatDeadline } from "#functions/platform/messages/deadline.messages.t
 import { pagePathname } from "#functions/platform/pure/page-context.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import { withProvince } from "#schemas/values/province-name.ts";
 import { ConsultationList } from "../dossier/view/questions.page.tsx";
 import type { officeAnswerForm } from "./ask-forms.rules.ts";
 import { officeMessages } from "./offices.messages.ts";
@@ -48,7 +49,7 @@ export function AnswerForOfficePage(props: Props) {
             value: [nominee.name, nominee.position].filter(Boolean).join(", "),
           },
           { label: messages.award, value: getAward(award).name[language] },
-          { label: messages.unit, value: `${unit}, ${province}` },
+          { label: messages.unit, value: withProvince(unit, province) },
           ...(consultation.answer
             ? []
             : [

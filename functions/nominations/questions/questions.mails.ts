@@ -4,6 +4,7 @@ import { linkTokenPlaceholder, type Mail } from "#schemas/messaging/mail.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate, formatLongDate, formatShortDate } from "#schemas/values/dates.ts";
+import { withProvince } from "#schemas/values/province-name.ts";
 import {
   awardName,
   buildNominationMail,
@@ -115,7 +116,7 @@ export function officeAskedMail(
             value: [nominee.name, nominee.position].filter(Boolean).join(", "),
           },
           { label: "Hình thức khen thưởng", value: awardName(nomination) },
-          { label: "Đơn vị đề nghị", value: `${question.unit}, ${province}` },
+          { label: "Đơn vị đề nghị", value: withProvince(question.unit, province) },
           { label: "Đợt xét", value: season.name },
           { label: "Hạn trả lời", value: formatLongDate(day, "vi") },
         ],
