@@ -1,8 +1,8 @@
 import type { Child } from "hono/jsx";
 import { VersionField } from "../../forms/form.page.tsx";
 import type { FormState } from "../../forms/form.rules.ts";
-import { keepListFilter, findRemedyOrigin, isDossierPath } from "../../pure/list-filter.ts";
-import { remedyMessages } from "../../remedies/remedy.messages.ts";
+import { keepListFilter, findRemedyOrigin } from "../../pure/list-filter.ts";
+import { RemedyOriginLink } from "../../remedies/origin-link.page.tsx";
 import { usePageContext } from "../use-page-context.ts";
 import { Button, type ButtonKind, SubmitScope } from "./button.tsx";
 import { CsrfField } from "./field.tsx";
@@ -72,7 +72,5 @@ function BackLink({ href, label }: NonNullable<Props["back"]>) {
   const pageContext = usePageContext();
   const origin = findRemedyOrigin(pageContext);
   if (origin === undefined) return <a href={keepListFilter(href, pageContext)}>{label}</a>;
-
-  const { toBoard, toDossier } = remedyMessages[pageContext.language];
-  return <a href={origin}>{isDossierPath(origin) ? toDossier : toBoard}</a>;
+  return <RemedyOriginLink origin={origin} />;
 }
