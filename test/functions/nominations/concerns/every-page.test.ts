@@ -171,9 +171,13 @@ describe.each(Object.entries(causes))(
       expect(text).toContain(says);
     };
 
-    it("is on the ballot", async () => {
+    const isForDesk = kind === "no-submission" || kind === "abolished-address";
+
+    it(isForDesk ? "is not on the ballot, because a vote cannot mend it" : "is on the ballot", async () => {
       await arrange("council-vote", deps.openVote);
-      expectShown(textOf(await deps.pages.ballot()));
+      const text = textOf(await deps.pages.ballot());
+      if (isForDesk) expect(text.toLowerCase()).not.toContain(concernMessages.vi.kinds[kind].toLowerCase());
+      else expectShown(text);
     });
 
     if (isOnlyAtVote) return;
