@@ -7,7 +7,7 @@ import type { TitleDeps } from "./load-year-titles.ts";
 import type { Holding, RivalTitle } from "./prize-accounts.rules.ts";
 import { isTitleOfOneYear } from "./prize-deductions.rules.ts";
 import { comparePapers } from "./prize-ledger.rules.ts";
-import { mapTitleHistories, wasNameCorrected, wereOneUnit, type YearTitles } from "./title-histories.rules.ts";
+import { mapTitleHistories, selectWithCorrectedName, wereOneUnit, type YearTitles } from "./title-histories.rules.ts";
 import { compareHolders } from "./title-holders.rules.ts";
 
 type DecidedRow = NonNullable<PastAward["dossier"]>;
@@ -19,7 +19,9 @@ export async function loadHoldings(
   awardees: readonly Awardee[],
   titles: YearTitles,
 ): Promise<Holding[]> {
-  const histories = mapTitleHistories({ ...decision, awardees: [...awardees] }, titles);
+  const asked = { ...decision, awardees: [...awardees] };
+  const histories = mapTitleHistories(asked, titles);
+  const corrected = new Set(selectWithCorrectedName(asked, titles));
   const listRows = ({ nominationId }: Awardee) => selectOtherTitles(decision, histories.get(nominationId) ?? []);
   const grantIds = awardees.flatMap(listRows).map(({ decisionId }) => decisionId);
   const grants = await findDecisions(deps, grantIds);
@@ -27,7 +29,7 @@ export async function loadHoldings(
   return awardees.map((awardee) => {
     const ofName = listRows(awardee).flatMap((row) => findTitle(row, grants) ?? []);
     const oldestFirst = ofName.toSorted((a, b) => comparePapers(a.grant, b.grant));
-    return buildHolding(decision, awardee, oldestFirst, titles);
+    return buildHolding(decision, awardee, oldestFirst, { units: titles.units, wasCorrected: corrected.has(awardee) });
   });
 }
 
@@ -44,15 +46,15 @@ function findTitle({ id, decisionId }: DecidedRow, grants: ReadonlyMap<Id, Decis
   return grant && awardee && grantsAwards(grant) ? { grant, awardee } : undefined;
 }
 
-function buildHolding(grant: Decision, awardee: Awardee, ofName: readonly RivalTitle[], titles: YearTitles): Holding {
+function buildHolding(
+  grant: Decision,
+  awardee: Awardee,
+  ofName: readonly RivalTitle[],
+  { units, wasCorrected }: Pick<YearTitles, "units"> & { readonly wasCorrected: boolean },
+): Holding {
   const ofUnit = ofName.filter((other) =>
-    wereOneUnit(
-      [awardee.nominee.organisationId, other.awardee.nominee.organisationId],
-      [grant, other.grant],
-      titles.units,
-    ),
+    wereOneUnit([awardee.nominee.organisationId, other.awardee.nominee.organisationId], [grant, other.grant], units),
   );
-  const wasCorrected = ofUnit.length > 0 && wasNameCorrected(grant, awardee, titles);
   const byHolders = Object.groupBy(ofUnit, (other) => compareHolders({ grant, awardee }, other, wasCorrected));
   const { one: rivals = [], unknown = [] } = byHolders;
 

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
-import { markIfOnRecord } from "#functions/submissions/draw/repeated-names.rules.ts";
+import { markOnRecord } from "#functions/submissions/draw/repeated-names.rules.ts";
 import type { PastAward } from "#schemas/registry/registry.ts";
+import { countNormalisations } from "#test/support/count-normalisations.ts";
 
 const held: PastAward = {
   organisationId: "sen",
@@ -21,5 +22,16 @@ it.each<[string, Partial<PastAward>[], string | undefined]>([
   ["a namesake's", [{ namesake: "Thủ kho" }], undefined],
 ])("judges a repeat if the unit's history has %s", (_, rows, number) => {
   const units = new Map([["sen", { awards: rows.map((row) => ({ ...held, ...row })), names: ["HTX Sen"] }]]);
-  expect(markIfOnRecord(entry, { units, year: 2022, issuer: "Liên minh" }).alsoIn?.number).toBe(number);
+  expect(markOnRecord([entry], { units, year: 2022, issuer: "Liên minh" })[0]!.alsoIn?.number).toBe(number);
+});
+
+function countForPeople(length: number): number {
+  const names = Array.from({ length }, (_, index) => `Lê Văn ${index}`);
+  const units = new Map([["sen", { awards: names.map((nominee) => ({ ...held, nominee })), names: ["HTX Sen"] }]]);
+  const entries = names.map((name) => ({ ...entry, name }));
+  return countNormalisations(() => markOnRecord(entries, { units, year: 2022, issuer: "Liên minh" }));
+}
+
+it("normalises names in proportion to the people of one unit", () => {
+  expect(countForPeople(100)).toBeLessThanOrEqual(10 * countForPeople(10));
 });
