@@ -17,23 +17,38 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  check:
+  run:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    name: ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [checks, quick, year, premerge --shard=1/3, premerge --shard=2/3, premerge --shard=3/3]
     runs-on: ubuntu-24.04
     # The scripts install Debian's Chromium, as root. Ubuntu offers it only as a snap.
-    container:
+    container: &debian
       image: node:26-bookworm
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - &checkout
+        uses: actions/checkout@v7
         with:
           persist-credentials: false
       # The tests ask git for the project's files, and the checkout belongs to another user.
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - &trust-checkout
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run ${{ matrix.part }}
+
+  long:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    container: *debian
+    timeout-minutes: 180
+    steps:
+      - *checkout
+      - *trust-checkout
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - if: github.event_name == 'push' || github.event_name == 'pull_request'
-        run: .ci/run
-      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: .ci/long
+      - run: .ci/long
