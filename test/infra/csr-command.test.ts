@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { execFile, spawnSync } from "node:child_process";
 import { createPublicKey } from "node:crypto";

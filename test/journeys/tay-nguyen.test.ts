@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";

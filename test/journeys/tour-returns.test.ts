@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { parse } from "node-html-parser";
 import { afterAll, beforeAll, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import * as fc from "fast-check";
 import { unzipSync, zipSync } from "fflate";

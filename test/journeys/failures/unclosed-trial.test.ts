@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { expect, it } from "vitest";
 import { parseFunctionName } from "#infra/local/emulators/states/invoke.ts";

@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { beforeAll, describe, it } from "vitest";
 import { closeBrowsers } from "#infra/scenarios/demo/browser.ts";

@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

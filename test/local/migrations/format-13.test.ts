@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { DraftResponse } from "#functions/api/drafts/draft-operations.ts";

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "vitest";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { castByLink } from "#infra/scenarios/demo/steps/vote.ts";
-import { sum } from "#schemas/values/sum.ts";
 import { itContinues } from "./continues-vote.ts";
 import { readRows } from "./old-folder.ts";
 import { samples } from "./open-vote-samples.ts";

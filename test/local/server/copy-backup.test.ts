@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";

@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

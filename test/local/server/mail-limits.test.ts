@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { expect, it, onTestFinished, vi } from "vitest";
 import { requestSignInCode } from "#functions/auth/sign-in/request-sign-in-code.handler.ts";

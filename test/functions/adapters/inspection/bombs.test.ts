@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
