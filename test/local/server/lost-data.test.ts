@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag premerge
 
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
