@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type BrowserPage, createBrowser } from "#infra/scenarios/demo/browser.ts";

@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, it } from "vitest";

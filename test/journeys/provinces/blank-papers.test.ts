@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { expect, it } from "vitest";
 import { type BrowserPage, createBrowser, signedInBrowser } from "#infra/scenarios/demo/browser.ts";

@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { afterAll, expect, it } from "vitest";
 import { startHost } from "#infra/local/host/host.ts";

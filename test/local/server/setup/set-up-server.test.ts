@@ -1,4 +1,4 @@
-// @module-tag premerge
+// @module-tag long
 
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
