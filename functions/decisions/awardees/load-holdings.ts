@@ -11,6 +11,7 @@ import { mapTitleHistories, selectWithCorrectedName, wereOneUnit, type YearTitle
 import { compareHolders } from "./title-holders.rules.ts";
 
 type DecidedRow = NonNullable<PastAward["dossier"]>;
+type OwnTitle = { readonly grant: Decision; readonly awardee: Awardee };
 
 /** Loads the other titles of the year in each awardee's name, in the order of `awardees`. */
 export async function loadHoldings(
@@ -29,7 +30,8 @@ export async function loadHoldings(
   return awardees.map((awardee) => {
     const ofName = listRows(awardee).flatMap((row) => findTitle(row, grants) ?? []);
     const oldestFirst = ofName.toSorted((a, b) => comparePapers(a.grant, b.grant));
-    return buildHolding(decision, awardee, oldestFirst, { units: titles.units, wasCorrected: corrected.has(awardee) });
+    const own = { grant: decision, awardee };
+    return buildHolding(own, selectOfSameUnit(own, oldestFirst, titles), corrected.has(awardee));
   });
 }
 
@@ -46,16 +48,18 @@ function findTitle({ id, decisionId }: DecidedRow, grants: ReadonlyMap<Id, Decis
   return grant && awardee && grantsAwards(grant) ? { grant, awardee } : undefined;
 }
 
-function buildHolding(
-  grant: Decision,
-  awardee: Awardee,
+function selectOfSameUnit(
+  { grant, awardee }: OwnTitle,
   ofName: readonly RivalTitle[],
-  { units, wasCorrected }: Pick<YearTitles, "units"> & { readonly wasCorrected: boolean },
-): Holding {
-  const ofUnit = ofName.filter((other) =>
+  { units }: YearTitles,
+): RivalTitle[] {
+  return ofName.filter((other) =>
     wereOneUnit([awardee.nominee.organisationId, other.awardee.nominee.organisationId], [grant, other.grant], units),
   );
-  const byHolders = Object.groupBy(ofUnit, (other) => compareHolders({ grant, awardee }, other, wasCorrected));
+}
+
+function buildHolding(own: OwnTitle, ofUnit: readonly RivalTitle[], wasCorrected: boolean): Holding {
+  const byHolders = Object.groupBy(ofUnit, (other) => compareHolders(own, other, wasCorrected));
   const { one: rivals = [], unknown = [] } = byHolders;
 
   const doubts = unknown.map((title) => ({
@@ -63,7 +67,7 @@ function buildHolding(
     rivals: unknown.filter((other) => other === title || compareHolders(title, other, wasCorrected) === "one"),
   }));
   // Several titles of one person are one doubt.
-  return { awardee, rivals, doubts: doubts.filter(({ title, rivals: [first] }) => title === first) };
+  return { awardee: own.awardee, rivals, doubts: doubts.filter(({ title, rivals: [first] }) => title === first) };
 }
 
 export async function findDecisions({ decisions }: TitleDeps, ids: readonly Id[]): Promise<Map<Id, Decision>> {
