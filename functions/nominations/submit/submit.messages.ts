@@ -20,7 +20,7 @@ export const submitMessages = defineMessages({
     unaddressedNext: "Vẫn nộp lại được nếu ông/bà thấy không cần sửa; xin ghi vì sao ở ô trả lời cuối trang.",
     unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
     printed: {
-      title: "Nếu được khen thưởng, sẽ in như sau",
+      title: "Nếu được khen thưởng, trên bằng sẽ in như sau",
       hint: "Tên và địa chỉ đơn vị lấy từ danh bạ. Nếu phần đó sai, hãy báo Liên minh sửa.",
       allianceHint:
         "Với người ngoài Liên minh, hãy ghi nơi công tác và tỉnh sau chức vụ, để tên Liên minh không bị in kèm. Người của Liên minh kiêm chức vụ ở nơi khác thì ghi cả tên Liên minh.",
@@ -77,7 +77,7 @@ export const submitMessages = defineMessages({
       "You can still submit if nothing needs to change. Please say why in the reply at the end of the page.",
     unaddressed: (what: string, reason: string) => `${what}: ${reason}`,
     printed: {
-      title: "If the award is granted, this is printed",
+      title: "If the award is granted, its certificate reads",
       hint: "The unit’s name and address come from the registry. If they are wrong, ask the alliance to correct them.",
       allianceHint:
         "For somebody outside the alliance, add the employer and province to the post, so that the alliance’s name is left out. If your own officer holds a second office, name the alliance in the post too.",
