@@ -196,6 +196,7 @@ function RepeatedNames({ submission }: SubmissionProps) {
   const { repeated } = answerMessages[usePageContext().language];
   const lines = submission.entries.flatMap(({ name, alsoIn }) => {
     if (!alsoIn) return [];
+    if (alsoIn.date === undefined) return repeated.undatedLine(name, alsoIn.number);
     const date = formatShortDate(alsoIn.date);
     return alsoIn.number === undefined ? repeated.blankLine(name, date) : repeated.line(name, alsoIn.number, date);
   });

@@ -47,8 +47,11 @@ const SubmissionEntry = z.object({
   isOutsider: z.literal(true).optional(),
   /** Written before data format 8. The nomination now notes them. */
   warnings: z.array(LegalWarning).optional(),
-  /** Another decision that commended this name for the same year, as known at the drawing. It may be blank. */
-  alsoIn: SubmissionCitation.partial({ number: true }).optional(),
+  /**
+   * Another decision that commended this name for the same year, as known at the drawing. A blank one has no number.
+   * Without a date it comes from a registry file, whose citation, if any, is all in `number`.
+   */
+  alsoIn: SubmissionCitation.partial({ number: true, date: true }).optional(),
 });
 export type SubmissionEntry = z.infer<typeof SubmissionEntry>;
 

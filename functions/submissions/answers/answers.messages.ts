@@ -74,6 +74,8 @@ export const answerMessages = defineMessages({
         `${name}: đã có tên trong quyết định số ${number} ngày ${date}.`,
       blankLine: (name: string, date: string) =>
         `${name}: đã có tên trong quyết định soạn ngày ${date}, khi đó chưa có số.`,
+      undatedLine: (name: string, citation: string | undefined) =>
+        `${name}: sổ khen thưởng đã ghi giấy khen cùng năm${citation ? ` (${citation})` : ""}.`,
       next: "Nếu là cùng một thành tích, xin soạn lại và bỏ tên đó trước khi trình ký. Nếu là thành tích khác hoặc người khác, ông/bà vẫn gửi được quyết định.",
     },
     takenDossiers: "Quyết định này cũng giải quyết hồ sơ đề nghị giấy khen đang chờ của:",
@@ -155,6 +157,8 @@ export const answerMessages = defineMessages({
       title: "Another commendation decision of this year has the same names",
       line: (name, number, date) => `${name}: also in decision ${number} of ${date}.`,
       blankLine: (name, date) => `${name}: also in the decision that was drawn without a number on ${date}.`,
+      undatedLine: (name, citation) =>
+        `${name}: the register has a commendation of the same year${citation ? ` (${citation})` : ""}.`,
       next: "If it is the same merit, draw the decision again without the name before it is signed. If it is another merit or another person, you can still send it.",
     },
     takenDossiers: "This decision also settles the waiting dossiers of:",
