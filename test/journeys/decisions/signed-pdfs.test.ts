@@ -10,8 +10,7 @@ import { writeSendingState } from "#infra/local/host/backup/sending-state.ts";
 import { hasIntactObject, listIndexedObjects, objectPath } from "#infra/local/host/backup/stored-objects.ts";
 import { readSystemId } from "#infra/local/host/data-folder/system-id.ts";
 import { type Host, startHost } from "#infra/local/host/host.ts";
-import { closeBrowsers, createBrowser } from "#infra/scenarios/demo/browser.ts";
-import { signedInBrowser } from "#infra/scenarios/demo/browser.ts";
+import { closeBrowsers, createBrowser, pollUntil, signedInBrowser } from "#infra/scenarios/demo/browser.ts";
 import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { fetchEmailsTo, waitForEmailedLink } from "#infra/scenarios/demo/mailbox.ts";
 import { demoStartMs, loadBaseRegistry, loadDemoRegistry } from "#infra/scenarios/demo/start-demo.ts";
@@ -167,7 +166,12 @@ it("revokes an award again from the revocation's PDF, whether the backup has its
     await withHost(data, async (host) => {
       if (backup === "draft") await signAndDownload(host, 1);
       const browser = await signedInBrowser(host.url, officer);
-      expect((await browser.open(`/nominations/${id}`)).text).toContain("Khen thưởng đã bị thu hồi");
+      // The step that closes the dossier can lose to the revocation's write, and its retry waits for the clock.
+      const text = await pollUntil("the dossier's ending", async () => {
+        const page = await browser.open(`/nominations/${id}`);
+        return page.text.includes("đang ban hành") ? undefined : page.text;
+      });
+      expect(text).toContain("Khen thưởng đã bị thu hồi");
       expect((await browser.open(`/nominations/${id}/certificate.pdf`)).status).toBe(404);
       const verified = await host.invoke("VerifyRecord", { asked: "01/2022" });
       expect(verified, JSON.stringify(verified)).toMatchObject({ outcome: "fits" });
