@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { processPeopleList } from "#functions/nominations/people-list/process-people-list.ts";
 import { createDraftNomination } from "#functions/nominations/start/create-draft.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
-import { loadKnownPeople } from "#functions/submissions/commendation/load-known-people.ts";
+import { loadKnownPeople } from "#functions/submissions/by-list/load-known-people.ts";
 import { anId } from "#test/support/a-session.ts";
 import { deskFixture } from "#test/support/desk-fixture.ts";
 import { sampleRegistry, signedInAs } from "#test/support/sample-registry.ts";

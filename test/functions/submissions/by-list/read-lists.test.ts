@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
 import { createUnitFinder } from "#functions/submissions/awardee-rows/find-units.rules.ts";
-import { checkListRows } from "#functions/submissions/commendation/check-list.rules.ts";
-import { formatListLines, parseListLines } from "#functions/submissions/commendation/list-lines.rules.ts";
-import { answerListQuestions, askAboutUnits } from "#functions/submissions/commendation/list-questions.rules.ts";
-import type { ListRow } from "#functions/submissions/commendation/list-sheet.rules.ts";
+import { checkListRows } from "#functions/submissions/by-list/check-list.rules.ts";
+import { formatListLines, parseListLines } from "#functions/submissions/by-list/list-lines.rules.ts";
+import { answerListQuestions, askAboutUnits } from "#functions/submissions/by-list/list-questions.rules.ts";
+import type { ListRow } from "#functions/submissions/by-list/list-sheet.rules.ts";
 import { Organisation } from "#schemas/registry/registry.ts";
 import { isTeamName } from "#schemas/rules/team-name.rules.ts";
 import { readListSheet } from "./upload-list.ts";

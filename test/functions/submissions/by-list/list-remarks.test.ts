@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { sha256Hex } from "#functions/adapters/dynamodb/keys.ts";
-import { applyRemarkAnswers, listRemarkChoices } from "#functions/submissions/commendation/list-choices.rules.ts";
+import { applyRemarkAnswers, listRemarkChoices } from "#functions/submissions/by-list/list-choices.rules.ts";
 import { aSheet, writeSheets } from "#test/functions/platform/tables/upload-table.ts";
 import { readListSheet } from "./upload-list.ts";
 

@@ -1,5 +1,5 @@
 import { readSpreadsheet } from "#functions/adapters/spreadsheets/read-table.ts";
-import { readListFile } from "#functions/submissions/commendation/read-list-file.ts";
+import { readListFile } from "#functions/submissions/by-list/read-list-file.ts";
 
 export const uploadList = (file: Uint8Array | string) =>
   readListFile({ readTable: readSpreadsheet }, () =>
