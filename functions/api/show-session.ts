@@ -5,7 +5,7 @@ import { finalResults, describeResult } from "#functions/votes/results/results.r
 import { loadVisibleSession } from "#functions/votes/session/find-session.ts";
 import { NationalAwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
-import { Id, Instant, Language } from "#schemas/primitives.ts";
+import { Id, Instant, type Language } from "#schemas/primitives.ts";
 import {
   hasLimitedPlaces,
   withdrawnIds,
@@ -15,6 +15,7 @@ import {
 import { SessionCancellation } from "#schemas/votes/session-actions.ts";
 import { Candidate, CandidateResult, type Session, SessionSummary, SessionResult } from "#schemas/votes/session.ts";
 import { describeFields } from "./json-schema.ts";
+import { languageParam } from "./language-param.ts";
 import { defineOperation } from "./operation.ts";
 
 /** API operation that returns one voting session to a caller who may see it. */
@@ -28,7 +29,7 @@ export const showSession = (deps: Pick<Deps, "ballotBoxes" | "clock" | "registry
       en: "Returns one voting session: only the turnout while it is open, and the result once it is announced. Individual votes are never included",
     },
     for: "signed-in",
-    params: z.strictObject({ id: Id, language: Language.default("vi").describe("The language of each `sentence`") }),
+    params: z.strictObject({ id: Id, language: languageParam("each `sentence`") }),
     answer: SessionResponse,
     act: async ({ id, language }, viewer) => {
       const { session, season } = await loadVisibleSession(deps, viewer, id);

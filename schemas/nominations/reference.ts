@@ -15,10 +15,16 @@ const quotedReference = /(?<![\d/-])(\d\d)-(\d{4,7})(?![\d/-])/u;
  * a tax code.
  */
 export function parseReferences(text: string, thisYear: number): string[] {
-  const folded = normaliseForSearch(text);
-  const bare = bareNumber.exec(folded)?.[1];
+  const bare = bareNumber.exec(normaliseForSearch(text))?.[1];
   if (bare !== undefined) return [thisYear, thisYear - 1].map((year) => formatReference(String(year), Number(bare)));
+  const reference = parseFullReference(text);
+  return reference === undefined ? [] : [reference];
+}
+
+/** Reads a reference that includes its year. */
+export function parseFullReference(text: string): string | undefined {
+  const folded = normaliseForSearch(text);
   const match = typedReference.exec(folded) ?? quotedReference.exec(folded);
   const [year, number] = match?.slice(1).filter(Boolean) ?? [];
-  return year === undefined ? [] : [formatReference(year, Number(number))];
+  return year === undefined ? undefined : formatReference(year, Number(number));
 }

@@ -22,6 +22,19 @@ export async function loadReadableNomination(
   return nomination;
 }
 
+/** Lists the nominations with these references that the viewer may read. */
+export async function findByReferences(
+  deps: Pick<Deps, "nominations" | "registry">,
+  viewer: Viewer,
+  references: readonly string[],
+): Promise<Nomination[]> {
+  const findReadable = async (reference: string) => {
+    const stored = await deps.nominations.findByReference(reference);
+    return stored && (await mayReadNomination(deps, viewer, stored)) ? [stored] : [];
+  };
+  return (await Promise.all(references.map(findReadable))).flat();
+}
+
 export async function mayReadNomination(
   deps: Pick<Deps, "registry">,
   viewer: Viewer,

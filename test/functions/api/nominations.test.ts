@@ -129,6 +129,38 @@ describe("the nomination list API", () => {
     await expect(list(viewerWithoutSeats)).rejects.toMatchObject({ name: "Forbidden" });
   });
 
+  it.each(["yes", "true"])("leaves out a nomination without a stall for stalled=%s", async (stalled) => {
+    const { list } = await setUp(returned);
+    expect(await list(signedInAs("desk"), { stalled })).toEqual({ list: "open", items: [] });
+  });
+
+  const closed = { ...returned, state: "closed", ending: "withdrawn", holder: undefined, due: undefined } as const;
+
+  it.each([
+    { by: "hoa", changes: {}, params: {}, list: "own", found: 1 },
+    { by: "khac", changes: returned, params: {}, list: "own", found: 0 },
+    { by: "lan", changes: returned, params: {}, list: "waiting", found: 1 },
+    { by: "lan", changes: returned, params: { list: "waiting" }, list: "waiting", found: 0 },
+    { by: "desk", changes: returned, params: { reference: "2022/1" }, list: "open", found: 1 },
+    { by: "desk", changes: returned, params: { reference: "22-0002" }, list: "open", found: 0 },
+    { by: "desk", changes: returned, params: { province: "gia lai" }, list: "open", found: 0 },
+    { by: "desk", changes: returned, params: { overdue: "yes" }, list: "open", found: 0 },
+    { by: "desk", changes: closed, params: {}, list: "all", found: 1 },
+    { by: "desk", changes: closed, params: { list: "all" }, list: "all", found: 1 },
+    { by: "desk", changes: closed, params: { list: "open" }, list: "open", found: 0 },
+  ])("finds $found by reference for $by, with $params, in the state $changes.state", async (row) => {
+    const { list } = await setUp({ ...row.changes, reference: "22-0001" });
+    const page = await list(signedInAs(row.by), { reference: "22-0001", ...row.params });
+    expect(page).toMatchObject({ list: row.list, items: row.found > 0 ? [{ id }] : [] });
+  });
+
+  it("refuses a reference without its year", async () => {
+    const operation = listNominations(await setUp());
+    const viewer = () => Promise.resolve(signedInAs("desk"));
+    const refusal = await operation.serve({ params: { reference: "0001" }, viewer });
+    expect(refusal).toMatchObject({ status: 400, facts: { parameter: "reference" } });
+  });
+
   it("supports the same filters as the desk's board", async () => {
     const { list, setNow } = await setUp(returned);
     const countMatches = async (params: object, by: Viewer = signedInAs("desk")) =>
@@ -140,6 +172,8 @@ describe("the nomination list API", () => {
     expect(await countMatches({ province: "gia lai" }, signedInAs("hoa"))).toBe(0);
     setNow("2022-10-11T02:00:00.000Z");
     expect(await countMatches({ overdue: "yes" })).toBe(1);
+    expect(await countMatches({ overdue: "true" })).toBe(1);
+    expect(await countMatches({ frozen: "true" })).toBe(0);
     expect((await list(signedInAs("desk"))).items[0]).toMatchObject({
       overdue: true,
       unreached: [],
