@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { finalResults, describeResult } from "#functions/votes/results/results.rules.ts";
+import { classifyResult, finalResults, describeResult } from "#functions/votes/results/results.rules.ts";
 import { loadVisibleSession } from "#functions/votes/session/find-session.ts";
 import { NationalAwardCodeSchema } from "#schemas/catalogue-codes.ts";
 import { isNationalAward } from "#schemas/catalogue/awards.ts";
@@ -70,6 +70,8 @@ const buildResult = (session: Session, language: Language) => ({
     .filter(isPublished)
     .map((result) => ({
       ...result,
+      // Programs know a nominee on hold as `waiting`.
+      outcome: classifyResult(result) === "withdrawn" ? ("withdrawn" as const) : result.outcome,
       sentence: describeResult(result, session.results.length, language),
     })),
 });
@@ -125,10 +127,10 @@ const NomineeResult = z.object({
     absent: true,
     basis: true,
     needed: true,
-    outcome: true,
     why: true,
   }).shape,
   award: NationalAwardCodeSchema,
+  outcome: z.enum([...CandidateResult.shape.outcome.options, "withdrawn"]),
   withheld: z.literal(true).optional(),
   sentence: z.string(),
 });
@@ -166,7 +168,7 @@ const resultTexts = {
   absent: "The members who cast no ballot",
   basis: "The number of members of which the required share is taken",
   needed: "The ballots in favour that were needed",
-  outcome: "`waiting` means that nothing was decided, and a later session votes again",
+  outcome: "`waiting` means that nothing was decided, and a later session votes again. `withdrawn`: it left the vote",
   why: "The code of the outcome's cause",
   withheld:
     "Set if the counts are secret and given as 0: there was no quorum, fewer than three ballots voted on it, or it waits because members were silent or it was on hold at the count",

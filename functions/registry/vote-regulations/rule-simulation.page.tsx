@@ -3,7 +3,7 @@ import { awardTitle } from "#functions/nominations/eligibility/past-awards.rules
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { SummaryList } from "#functions/platform/components/summary-list.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
-import { describeResult } from "#functions/votes/results/results.rules.ts";
+import { classifyResult, describeResult } from "#functions/votes/results/results.rules.ts";
 import { voteMessages } from "#functions/votes/session/votes.messages.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
@@ -98,7 +98,7 @@ const renderOutcome = (result: CandidateResult, round: ResultDifference["rounds"
   <div>
     {result.why === "tie-at-last-place" && result.outcome === "not-chosen"
       ? regulationMessages[language].simulation.chair
-      : voteMessages[language].outcomes[result.outcome]}
+      : voteMessages[language].outcomes[classifyResult(result)]}
     <span class="facts">{describeResult(result, round, language)}</span>
   </div>
 );

@@ -1,6 +1,6 @@
 import { drawSessionMinutes } from "#functions/votes/minutes/draw-session-minutes.ts";
 import { arrangeSignedMinutes } from "#functions/votes/minutes/signed-minutes.rules.ts";
-import { describeResult, finalResults, resultAward } from "#functions/votes/results/results.rules.ts";
+import { classifyResult, describeResult, finalResults, resultAward } from "#functions/votes/results/results.rules.ts";
 import { loadSessionCluster } from "#functions/votes/session/find-session.ts";
 import { getAward } from "#schemas/catalogue/awards.ts";
 import type { ExportEntry } from "#schemas/documents/export.ts";
@@ -8,7 +8,7 @@ import type { Id, LocalDate } from "#schemas/primitives.ts";
 import type { Season } from "#schemas/registry/registry.ts";
 import { formatShortDate, toLocalDate } from "#schemas/values/dates.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import type { Session } from "#schemas/votes/session.ts";
+import type { CandidateResult, Session } from "#schemas/votes/session.ts";
 import { buildPaperEntries, buildRow, toName, toPaper } from "./entries.rules.ts";
 import { buildGeneratedFile, type ExportDeps } from "./export-context.ts";
 import { exportMessages } from "./export.messages.ts";
@@ -23,7 +23,7 @@ export async function exportSession(deps: ExportDeps, season: Season, id: Id): P
   if (session?.state !== "announced") return [];
   const day = toLocalDate(session.results.at(-1)?.countedAt ?? session.closesAt);
   const rows = finalResults(session).map((result) => {
-    const { nominationId, name, rank, agree, disagree, returned, abstain, basis, needed, outcome } = result;
+    const { nominationId, name, rank, agree, disagree, returned, abstain, basis, needed } = result;
     return buildRow("results", {
       id: nominationId,
       vote: session.title,
@@ -34,11 +34,17 @@ export async function exportSession(deps: ExportDeps, season: Season, id: Id): P
       ...(result.withheld ? noCounts : { agree, disagree, returned, abstain }),
       basis,
       needed,
-      outcome: messages.outcomes[outcome === "second-round" ? "waiting" : outcome],
+      outcome: messages.outcomes[classifyRow(result)],
       sentence: describeResult(result, session.results.length, "vi"),
     });
   });
   return [...rows, ...(await exportMinutes(deps, season, { id, day, title: session.title, session }))];
+}
+
+/** The row's sentence says why a nominee waits. */
+function classifyRow(result: CandidateResult): keyof typeof messages.outcomes {
+  const outcome = classifyResult(result);
+  return outcome === "second-round" || outcome === "frozen" ? "waiting" : outcome;
 }
 
 export async function exportMeeting(deps: ExportDeps, season: Season, meeting: BlocMeeting): Promise<ExportEntry[]> {
@@ -55,11 +61,16 @@ export async function exportMeeting(deps: ExportDeps, season: Season, meeting: B
       ...noCounts,
       basis: null,
       needed: null,
-      outcome: messages.outcomes[entry.rank === undefined ? "not-chosen" : "chosen"],
+      outcome: messages.outcomes[classifyEntry(entry)],
       sentence: null,
     }),
   );
   return [...rows, ...(await exportMinutes(deps, season, { id, day, title }))];
+}
+
+function classifyEntry({ rank, withdrawn }: BlocMeeting["entries"][number]): keyof typeof messages.outcomes {
+  if (withdrawn) return "withdrawn";
+  return rank === undefined ? "not-chosen" : "chosen";
 }
 
 type Vote = { readonly id: Id; readonly day: LocalDate; readonly title: string; readonly session?: Session };

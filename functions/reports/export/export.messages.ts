@@ -64,7 +64,7 @@ export const exportMessages = defineMessages({
     },
     noMinutes: "chưa có biên bản đã ký",
     meeting: (body: string) => `Hội nghị ${body}`,
-    outcomes: { chosen: "Được chọn", "not-chosen": notChosen.vi.label, returned: "Trả lại", waiting: "Chờ phiên sau" },
+    outcomes: { chosen: "Được chọn", "not-chosen": notChosen.vi.label, returned: "Trả lại", waiting: "Chờ phiên sau", withdrawn: "Đã rút hồ sơ" },
     grantStates: { confirmed: "Còn hiệu lực", waiting: "Chờ xác nhận", void: voidedGrantMessages.vi.label },
     revokedBy: (number: string) => `Đã hủy theo Quyết định số ${number}`,
     tables: {
@@ -204,6 +204,7 @@ export const exportMessages = defineMessages({
       "not-chosen": notChosen.en.label,
       returned: "Returned",
       waiting: "Waits for another vote",
+      withdrawn: "Withdrawn",
     },
     grantStates: { confirmed: "In force", waiting: "Not yet confirmed", void: voidedGrantMessages.en.label },
     revokedBy: (number: string) => `Revoked by decision ${number}`,
