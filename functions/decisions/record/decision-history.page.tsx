@@ -4,6 +4,7 @@ import type { Decision } from "#schemas/decision.ts";
 import type { ReplacementProgress } from "#schemas/documents/copy-replacement.ts";
 import type { Language } from "#schemas/primitives.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { listManualReminders } from "#schemas/rules/deadline.rules.ts";
 import { yearOf, formatDecisionNumber } from "#schemas/rules/decisions/decision-number.rules.ts";
 import { printedName } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { isRestoredAmendment } from "../archive/legal-status.rules.ts";
@@ -62,7 +63,8 @@ function listDraftEvents(decision: Decision, language: Language): TimelineItem[]
   const { events } = decisionDetailMessages[language];
   const items: TimelineItem[] = [{ at: openedAt, title: events.opened }];
   items.push(...listRewordings(decision, language));
-  if (remindedAt !== undefined) items.push({ at: remindedAt, title: events.reminded });
+  const isReminded = listManualReminders(decision).length > 0;
+  if (remindedAt !== undefined) items.push({ at: remindedAt, title: isReminded ? events.reminded : events.asked });
   if (approval) items.push({ at: approval.at, title: events.signed, by: approval.name });
   return items;
 }

@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { isBeingProofread, loadProofreading } from "#functions/nominations/turn/proofreading.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { latestMailPerRecipient } from "#functions/platform/mails/unreached.rules.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -26,9 +27,11 @@ const dependencies = [
   providers.nominations,
   providers.publicUrl,
   providers.registry,
+  providers.sessions,
 ];
 
 const remedyOutcomes = {
+  asked: "reminded",
   reminded: "reminded",
   before: "remindedToday",
   changed: "changed",
@@ -39,14 +42,15 @@ const remedyOutcomes = {
 
 /**
  * Sends the chairman a signing reminder, within the limit and at most once a day unless an email failed. The reminder
- * is saved before sending, on condition that the decision is unchanged since the form was shown.
+ * is saved before sending, on condition that the decision is unchanged since the form was shown. During the
+ * proofreading it is his first request, which ends the proofreading and does not count as a reminder.
  */
 export async function remindSigner(
   deps: DepsFrom<typeof dependencies>,
   { params, form, pageContext }: Pick<SignedInRequest<{ id: string }>, "params" | "form" | "pageContext">,
 ): Promise<Reply> {
   const decision = await loadDecision(deps, params.id);
-  const redirectWith = (notice: SignerReminderRefusal | "reminded") =>
+  const redirectWith = (notice: SignerReminderRefusal | "asked" | "reminded") =>
     seeOther(findRemedyReturn(pageContext, remedyOutcomes[notice]) ?? `${routes.decision(decision.id)}?said=${notice}`);
   const { version } = decision;
   if (form.get("form") !== String(version)) return redirectWith("changed");
@@ -61,16 +65,17 @@ export async function remindSigner(
   const refusal = findSignerReminderRefusal(decision, signer, now);
   if (refusal) return redirectWith(refusal);
 
-  const mails = await buildSignatureRequestMails(deps, decision, true, `m${version}`);
+  const isFirstRequest = isBeingProofread(await loadProofreading(deps, decision));
+  const mails = await buildSignatureRequestMails(deps, decision, !isFirstRequest, `m${version}`);
   // A reminder that replaces a failed one does not count again.
   const earlier = listRemindersOfSigners(decision, signerIds);
-  const reminderTimes = [...(hasFailedMail ? earlier.slice(0, -1) : earlier), now];
+  const reminderTimes = isFirstRequest ? [] : [...(hasFailedMail ? earlier.slice(0, -1) : earlier), now];
   const reminded = { ...decision, remindedAt: now, reminderTimes, remindedIds: signerIds };
   const isSaved = await tryWrite(deps.decisions.save(reminded, mails));
   if (!isSaved) return redirectWith("changed");
 
   await deps.mailer.sendQueued(...mails);
-  return redirectWith("reminded");
+  return redirectWith(isFirstRequest ? "asked" : "reminded");
 }
 
 /** The board also counts a failed digest, which is recorded under its recipient. */

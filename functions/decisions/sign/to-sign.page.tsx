@@ -55,7 +55,9 @@ export function PendingSignaturesPage({ email, waiting, next, seasonName, now, n
   const messages = pendingSignatureMessages[pageContext.language];
   const isPart = next !== undefined || /[?&]after=/u.test(pageContext.path);
   const isEmpty = waiting.length === 0 && !isPart;
-  const count = isEmpty ? messages.none : messages.title(waiting.length);
+  const own = waiting.filter(({ proofreadUntil }) => proofreadUntil === undefined);
+  const withDesk = waiting.filter(({ proofreadUntil }) => proofreadUntil !== undefined);
+  const count = own.length === 0 ? messages.none : messages.title(own.length);
   const title = isPart ? messages.titleOfPart : count;
   const describeSigning = waiting.some(({ isUnasked }) => isUnasked) ? messages.leadBeforeMail : messages.lead;
 
@@ -67,7 +69,7 @@ export function PendingSignaturesPage({ email, waiting, next, seasonName, now, n
         </Notice>
       )}
       <PageHead title={title} caption={seasonName} lead={isEmpty ? messages.noneLead : describeSigning(email)} />
-      {waiting.map((pending, index) => (
+      {[...own, ...withDesk].map((pending, index) => (
         <PendingDecision {...pending} now={now} isFirst={index === 0} />
       ))}
       <PageLinks next={next} note={pagingMessages[pageContext.language].mayBeCut} />

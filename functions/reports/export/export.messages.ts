@@ -64,7 +64,13 @@ export const exportMessages = defineMessages({
     },
     noMinutes: "chưa có biên bản đã ký",
     meeting: (body: string) => `Hội nghị ${body}`,
-    outcomes: { chosen: "Được chọn", "not-chosen": notChosen.vi.label, returned: "Trả lại", waiting: "Chờ phiên sau", withdrawn: "Đã rút hồ sơ" },
+    outcomes: {
+      chosen: "Được chọn",
+      "not-chosen": notChosen.vi.label,
+      returned: "Trả lại",
+      waiting: "Chờ phiên sau",
+      withdrawn: "Đã rút hồ sơ",
+    },
     grantStates: { confirmed: "Còn hiệu lực", waiting: "Chờ xác nhận", void: voidedGrantMessages.vi.label },
     revokedBy: (number: string) => `Đã hủy theo Quyết định số ${number}`,
     tables: {

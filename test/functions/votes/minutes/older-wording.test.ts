@@ -47,6 +47,11 @@ describe("a tie that the last round leaves", () => {
     expect(new Set(listOutcomes(minutes, 0))).toEqual(new Set(["Vào vòng hai"]));
   });
 
+  it("keeps the shared rank, which signed minutes have", () => {
+    const minutes = compose({ ...aVote("cluster", ""), chairDecision }, everybody, everybody);
+    expect(listRows(minutes).map(({ rank }) => rank)).toEqual([1, 1, 1]);
+  });
+
   it("shows which of a bloc's units gets which award", () => {
     expect(listOutcomes(compose({ ...aVote("bloc", ""), chairDecision: blocDecision }, everybody))).toEqual([
       lost,
