@@ -68,7 +68,7 @@ export function answerForm(
 
   const facts = {
     ...paperFields(language, submission, today),
-    issuer: field.name({ label: messages.issuer, maxChars: 200 }),
+    issuer: field.name({ label: messages.issuer, hint: messages.issuerHint, maxChars: 200 }),
     granted: names(messages.granted, messages.grantedHint),
     refused: names(messages.refused),
   };

@@ -17,7 +17,7 @@ import { nameCharacters } from "#schemas/values/printable.ts";
 import { createUnitFinder } from "../awardee-rows/find-units.rules.ts";
 import type { QuestionContext } from "../awardee-rows/unit-questions.rules.ts";
 import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
-import { getDefaultAddressee } from "../draw/submission-document.rules.ts";
+import { getDefaultAddressee } from "../draw/addressee.rules.ts";
 import { type JudgeDeps, judgeLines } from "../judge-paper.ts";
 import { getSubmissionKind } from "../paper-entries.rules.ts";
 import { suggestPrizes } from "../prize-fields.rules.ts";
