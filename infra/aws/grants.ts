@@ -2,6 +2,7 @@ import { PolicyStatement } from "aws-cdk-lib/aws-iam";
 import type { Grants, TableAction } from "#functions/manifest.ts";
 import { workTable } from "#schemas/runtime/tables.ts";
 import { simulatorDomain, trialMailPrefix } from "#schemas/runtime/trial.ts";
+import { submissionKeyPrefix } from "#schemas/values/id-kind.ts";
 import type { ResourceArns } from "./resource-arns.ts";
 import { writeOncePrefixes } from "./write-once-prefixes.ts";
 
@@ -53,6 +54,7 @@ function fileStatements(granted: readonly string[] = [], { buckets }: ResourceAr
   const paths = {
     incoming: `${buckets.dossiers}/incoming/*`,
     dossiers: `${buckets.dossiers}/dossiers/*`,
+    submissions: `${buckets.dossiers}/${submissionKeyPrefix}*`,
     decisions: `${buckets.decisions}/decisions/*`,
     checkpoints: `${buckets.decisions}/checkpoints/*`,
     casts: `${buckets.decisions}/casts/*`,

@@ -16,3 +16,6 @@ const kindsByPrefix = new Map<string, IdKind>(Object.entries(kinds));
 export function parseIdKind(id: string | undefined): IdKind | undefined {
   return kindsByPrefix.get(id?.slice(0, "n-".length) ?? "");
 }
+
+/** The S3 keys of a submission's files begin with its id. */
+export const submissionKeyPrefix = "dossiers/t-";

@@ -105,6 +105,9 @@ const permissionsByGrant: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
     machineNames.map((name) => [`start ${name}`, [`states:StartExecution on states:stateMachine:suy-ton-${name}`]]),
   ),
+  "read submissions": ["GetObject", "GetObjectVersion"].map(
+    (action) => `s3:${action} on <BucketsDossiers>/dossiers/t-*`,
+  ),
   resume: machineNames.map((name) => `states:SendTaskSuccess on states:stateMachine:suy-ton-${name}`),
   describe: machineNames.flatMap((name) => [
     `states:ListExecutions on states:stateMachine:suy-ton-${name}`,

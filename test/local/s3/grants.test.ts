@@ -19,6 +19,7 @@ type Attempt = (client: S3Client) => Promise<unknown>;
 const attempts: Readonly<Record<string, Attempt>> = {
   "read incoming": (client) => client.send(new GetObjectCommand({ Bucket, Key: "incoming/a" })),
   "read dossiers": (client) => client.send(new GetObjectCommand({ Bucket, Key: "dossiers/a" })),
+  "read submissions": (client) => client.send(new GetObjectCommand({ Bucket, Key: "dossiers/t-1/a" })),
   "read decisions": (client) => client.send(new GetObjectCommand({ Bucket: "the-decisions", Key: "decisions/a" })),
   "list incoming": (client) => client.send(new ListObjectsV2Command({ Bucket, Prefix: "incoming/" })),
   "list everything": (client) => client.send(new ListObjectsV2Command({ Bucket })),
@@ -41,6 +42,7 @@ it.each([
   ["Uploader", ["write incoming"]],
   ["Checker", ["read incoming", "list incoming", "see the bucket", "write dossiers", "copy incoming to dossiers"]],
   ["Cleaner", ["delete incoming"]],
+  ["Reporter", ["read submissions"]],
   ["Idler", []],
   ["operator", Object.keys(attempts)],
 ])("%s may do exactly what its grants allow", async (name, allowed) => {
@@ -48,6 +50,7 @@ it.each([
   for (const [bucket, key] of [
     [Bucket, "incoming/a"],
     [Bucket, "dossiers/a"],
+    [Bucket, "dossiers/t-1/a"],
     ["the-decisions", "decisions/a"],
   ]) {
     await client().send(new PutObjectCommand({ Bucket: bucket, Key: key, Body: "x" }));

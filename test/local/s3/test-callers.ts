@@ -8,6 +8,7 @@ const functions: Readonly<Record<string, FunctionSpec>> = {
   Uploader: { ...task, grants: { files: ["write incoming"] } },
   Checker: { ...task, grants: { files: ["read incoming", "write dossiers"] } },
   Cleaner: { ...task, grants: { files: ["delete incoming"] } },
+  Reporter: { ...task, grants: { files: ["read submissions"] } },
   Idler: { ...task, grants: {} },
 };
 

@@ -1,3 +1,4 @@
+import { submissionKeyPrefix } from "#schemas/values/id-kind.ts";
 import type { Caller } from "../../../access.ts";
 import type { Authentication } from "../authenticate.ts";
 import { S3Error } from "../s3-error.ts";
@@ -35,6 +36,9 @@ export function requireGrant(
   if (caller.grants === "everything") return;
   const prefix = findGrantPrefix(buckets, bucket, key);
   if (prefix && caller.grants.files?.includes(`${verb} ${prefix}`)) return;
+
+  const readsSubmission = verb === "read" && prefix === "dossiers" && key.startsWith(submissionKeyPrefix);
+  if (readsSubmission && caller.grants.files?.includes("read submissions")) return;
   throw accessDenied(caller, verb);
 }
 
