@@ -44,9 +44,9 @@ export function dispatchWork(dossier: DossierRecord, now: Instant): Obligation<"
 
 /** Neither a grantor nor the signer of a list keeps a deadline of ours, so nobody is reminded. */
 export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unfinishedPaper" | "unsignedList">[] {
-  const { id, allianceId, kind, addressee, awardees, since, isUnfinished = false } = awaited;
+  const { id, allianceId, addressee, awardees, since, isUnfinished = false } = awaited;
   if (awaited.renumbering) return [];
-  const awaitedKind = kind === "decision" ? "unsignedList" : "answer";
+  const awaitedKind = addressee === undefined ? "unsignedList" : "answer";
   return [
     {
       kind: isUnfinished ? "unfinishedPaper" : awaitedKind,
@@ -61,7 +61,7 @@ export function answerWork(awaited: AwaitedAnswer): Obligation<"answer" | "unfin
       since,
       href: routes.submission(id),
       listHref: routes.submissions(),
-      isOptional: !isUnfinished && kind !== "decision",
+      isOptional: !isUnfinished && awaitedKind === "answer",
       digest: "never",
     },
   ];
