@@ -44,6 +44,7 @@ const oneStepReleases = [
   "4ef3bcd4",
   "248caf88",
   "ea0a8ec3",
+  "84473611",
 ];
 const oneDeployment = { obstacles: [] };
 

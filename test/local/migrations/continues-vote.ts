@@ -31,6 +31,7 @@ function correctHolder(released: Record<string, unknown>, { waitsFor }: Record<s
   if (!holder) return {};
 
   if (waitsFor === "draft" || waitsFor === "signed-copy") return { holder: { role: "desk" } };
+  if (waitsFor === "proofreading") return { holder: { role: "desk" }, waitsFor };
   if (waitsFor === "copy-confirmation") return { holder: { role: expect.stringMatching(/^(desk|administrator)$/u) } };
   return { holder: { ...holder, people: expect.arrayContaining(holder.people) } };
 }
@@ -85,7 +86,10 @@ export function itContinues({
       const isInVote = answer["waitsFor"] === "ballots";
       // Format 1 gave an awardee another deadline than its decision, which the pages show.
       const hasOwnDue = name === "format-1-open-vote" && answer["waitsFor"] === "signature";
-      const expected = withoutTitles(isInOffice || mayMove || isInVote || hasOwnDue ? undated : facts);
+      // Format 23 gave the signer's deadline while the desk was proofreading.
+      const isProofread = answer["waitsFor"] === "proofreading";
+      const hasOtherDue = isInOffice || mayMove || isInVote || hasOwnDue || isProofread;
+      const expected = withoutTitles(hasOtherDue ? undated : facts);
       expect(answer).toMatchObject({
         ...withQueuedMailsSent(withOfficeRenamed(expected)),
         ...correctHolder(facts, answer),
@@ -153,7 +157,8 @@ export function itContinues({
     await host.settled();
 
     const get = await createApiClient(host, demoUsers.desk);
-    for (const [id, { state, turnout }] of Object.entries(folder.facts().sessions)) {
+    const begunVotes = Object.entries(folder.facts().sessions).filter(([, { state }]) => state !== "called");
+    for (const [id, { state, turnout }] of begunVotes) {
       const before = turnout as { cast: number; of: number };
       const cast = state === "announced" ? before.cast : before.of;
       await expect.poll(() => get(`sessions/${id}`)).toMatchObject({ state: "announced", turnout: { cast } });

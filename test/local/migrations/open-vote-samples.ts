@@ -101,4 +101,5 @@ export const samples: readonly Sample[] = [
   { ...plain, name: "format-20-open-vote", seats: 37 },
   { ...plain, name: "format-21-open-vote", seats: 38 },
   { ...plain, name: "format-22-open-vote", seats: 36, nextDecision: 6 },
+  { ...plain, name: "format-23-open-vote", seats: 36 },
 ];

@@ -20,6 +20,7 @@ it.each([
   { name: "format-20-open-vote", what: "a cut upload, waiting corrections and old registers", pageCount: 11 },
   { name: "format-21-open-vote", what: "two cut uploads, corrected names and an ended unit", pageCount: 14 },
   { name: "format-22-open-vote", what: "a gap, namesakes and a revoked title", pageCount: 9 },
+  { name: "format-23-open-vote", what: "scheduled votes, a proofread draft and a college", pageCount: 8 },
 ] as const)("$name shows $what as its release did", async ({ name, pageCount }) => {
   await using folder = await unpackOldFolder(name);
   const host = await startHost({ dataDir: folder.data, port: 0, env: {} });

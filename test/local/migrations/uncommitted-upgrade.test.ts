@@ -41,7 +41,7 @@ const postReason = (headers = {}) =>
 
 // The functions that served the officer here stand for the previous release. The others start after the update.
 beforeAll(async () => {
-  folder = await unpackOldFolder("format-22-open-vote");
+  folder = await unpackOldFolder("format-23-open-vote");
   host = await startHost({ dataDir: folder.data, port: 0, env: {} });
   const texts = { achievements: "Doanh thu tăng 20%.", earlierAwards: "Không" };
   const nomination = { name: "photo", officer, season: "bang-khen-2022", award: "MERIT_CHAIR", files: [] };
