@@ -12,9 +12,21 @@ const mail = {
   at: "2026-10-12T01:05:00.000Z",
 };
 
+const mailbox = { locale, base, roles: new Map([[mail.to, "officer"]]), nextMorning: "2026-10-13T00:01:00.000Z" };
+
 describe("the mailbox page", () => {
+  it("names an email's kind and its reader's role, and calls a daily email no list of tasks", () => {
+    const mails = [{ ...mail, mailId: "daily-p-hoa-20261012" }];
+    const page = renderMailboxPage({ ...mailbox, locale: { ...locale, language: "en" }, mails });
+    expect(page).toMatch(/Daily email of tasks or news → \w+/u);
+  });
+
+  it("says to which moment its button moves the clock", () => {
+    expect(renderMailboxPage({ ...mailbox, mails: [] })).toContain("Cho đồng hồ chạy tới Thứ Ba, 13/10/2026, 07:01");
+  });
+
   it("lists each email's link, recipient and time, escaped", () => {
-    const page = renderMailboxPage({ locale, mails: [mail], base });
+    const page = renderMailboxPage({ ...mailbox, mails: [mail] });
     expect(page).toContain("<h1>Hộp thư thử nghiệm</h1>");
     expect(page).toContain('<html lang="vi">');
     expect(page).toContain('href="/_local/mail/0100abc-000000"');
@@ -25,7 +37,7 @@ describe("the mailbox page", () => {
   });
 
   it("keeps the filter in its field and shows an empty state", () => {
-    const page = renderMailboxPage({ locale, mails: [], base, to: '"><i>' });
+    const page = renderMailboxPage({ ...mailbox, mails: [], to: '"><i>' });
     expect(page).toContain('value="&quot;&gt;&lt;i&gt;"');
     expect(page).toContain("Chưa có thư nào");
   });

@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import type { Reply } from "#infra/local/host/gateway/reply.ts";
 import type { Language } from "#schemas/primitives.ts";
 import type { StepName } from "./progress.ts";
+import { translateSamples } from "./sample-translations.ts";
 import { hasSamplePaper, sampleSlot } from "./tour-dossier.ts";
 import { renderDraftHint, renderTourBar, tourStyleLink } from "./tour-page.ts";
 import type { TourRun } from "./tour-run.ts";
@@ -76,6 +77,7 @@ export function addTourToPage(
   const stepPage = {
     showsOwnDossier: isOwnTurn || isOwnDraft(request, run, step),
     hasTicked: isOwnTurn,
+    translations: locale.language === "en" ? translateSamples(html) : [],
     winnerMailPath,
   };
   const bar = renderTourBar(locale, run?.mode === "off" ? undefined : run, step, stepPage);

@@ -30,6 +30,11 @@ html:has(.tour-preparation), .tour-preparation { display: block; min-block-size:
   text-wrap: balance; }
 .tour-bar [href="#tools"], .tour-bar + header .bar > form { display: none; }
 .tour-bar .tour-note { display: block; padding-block: 0 0.5rem; font-size: var(--text-xs); line-height: 1.35; }
+.tour-bar details.tour-note { margin-block: 0; padding-block: 0; border: 0; }
+.tour-bar summary { --muted: var(--on-deep); color: inherit; font-size: inherit; }
+.tour-bar dl { margin-block: 0 0.5rem; }
+.tour-bar :is(dt, dd) { margin: 0; color: inherit; font-weight: 400; }
+.tour-bar dd { margin-block-end: 0.375rem; font-weight: 600; }
 .tour-note span { color: var(--gold-light); }
 .tour-hint { margin-block: 0 var(--gap); padding: 0.8rem 1rem; border-radius: 0.5rem; }
 .card > .tour-hint { margin-block-start: var(--step); }

@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Mail } from "#infra/local/emulators/mail/mailbox.ts";
+import { createBrowser } from "#infra/scenarios/demo/browser.ts";
 import { startTestHost } from "./test-host.ts";
 
 let host: Awaited<ReturnType<typeof startTestHost>>;
@@ -45,6 +46,27 @@ it("serves the mailbox as a page, as JSON newest first, and per email", async ()
   const alone = await get(`/_local/mail/${newest!.id}`, "text/html");
   expect(await alone.text()).toContain("two@kontum.example");
   expect((await get("/_local/mail/none", "text/html")).status).toBe(404);
+});
+
+it("shows 25 emails on a page, and keeps the filter on the way to older ones and past the clock's button", async () => {
+  const to = "many@kontum.example";
+  for (let sent = 0; sent < 26; sent++) await host.invoke("SendMail", { to });
+  const reader = createBrowser(host.url);
+  const countRows = ({ html }: { html: string }) => html.match(/<a class="row"/gu)?.length;
+
+  const first = await reader.open(`/_local/mail?to=${to}`);
+  const older = await reader.open(first.links.find(({ href }) => href.includes("before=")).href);
+  expect([countRows(first), countRows(older)]).toEqual([25, 1]);
+
+  // The second press names a moment that has passed.
+  for (const press of ["first", "second"]) {
+    const morning = /name="to" value="(\d{4}-[^"]+)"/u.exec(first.html)[1];
+    const moved = await reader.send(first, ({ method, action }) => method === "POST" && action.includes("/clock"), {
+      to: morning,
+    });
+    expect(moved.html, press).toContain('value="many@kontum.example"');
+    expect(host.clock.now()).toBeGreaterThanOrEqual(Date.parse(morning));
+  }
 });
 
 it("pages through the mailbox with `skip` and with `before`", async () => {

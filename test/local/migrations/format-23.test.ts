@@ -26,6 +26,6 @@ it("asks the chairman after the proofreading, and holds the scheduled vote", asy
   await advanceClockTo(host.url, "2022-10-12T11:35");
 
   const get = await createApiClient(host, demoUsers.desk);
-  await expect.poll(() => get("nominations/n-2tfoe4kxt0i2ol63")).toMatchObject({ state: "closed", outcome: "decided" });
+  await expect.poll(() => get("nominations/n-2tfoe4kxt0i2ol63")).toMatchObject({ state: "closed", standing: "held" });
   await expect.poll(() => get(`sessions/${scheduledId}`)).toMatchObject({ state: "announced", turnout: { cast: 11 } });
 });

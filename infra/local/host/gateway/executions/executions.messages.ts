@@ -35,6 +35,7 @@ const vi = {
   waits: "Đã chờ ở đâu",
   waiting: "đang chờ",
   timesOut: "hết thời gian chờ lúc",
+  timeoutNote: "Hạn xử lý thật được lưu trong hồ sơ và có thể khác mốc này. Tác vụ chạy mỗi giờ áp dụng hạn đó.",
   related: "Các lần chạy liên quan",
   history: "Lịch sử",
   historyLead:
@@ -76,6 +77,7 @@ const en: typeof vi = {
   waits: "Where it waited",
   waiting: "waiting now",
   timesOut: "times out on",
+  timeoutNote: "The real deadline is stored with the record, and can differ. The hourly job enforces it.",
   related: "Related executions",
   history: "History",
   historyLead:
