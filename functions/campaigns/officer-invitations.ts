@@ -2,6 +2,7 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
 import type { CampaignYear } from "#schemas/registry/pledge.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { belongsToProvince } from "#schemas/rules/registry/national-unit.rules.ts";
 import type { OwnAlliance } from "#schemas/runtime/env.ts";
 import { isInForce } from "#schemas/values/dates.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
@@ -40,7 +41,7 @@ export async function refreshOfficerInvitation(
 
   const unitIds = seats.filter(({ role }) => role === "officer").map(({ organisationId }) => organisationId);
   const units = (await registry.findOrganisations(unitIds)).filter(
-    (unit) => unit.province === alliance.province && isInForce(unit, today),
+    (unit) => belongsToProvince(unit, alliance.province) && isInForce(unit, today),
   );
   const [mail] = await inviteUnsigned(deps, year, alliance.name, [{ person, units }]);
   return mail;

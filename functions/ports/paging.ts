@@ -7,7 +7,7 @@ export type Page<Item> = { readonly items: Item[]; readonly next?: string };
  * or for a job that picks up next time what it missed. Never decide a rule by it.
  *
  * These readers accept lag, because they only advise, or act as if a missed write came later:
- * - The warning of a unit with the same name, and the count of dossiers when a role ends.
+ * - The warning of a unit with the same name, and the counts when a role ends or alliances merge.
  * - Forms that find a unit by name, or offer a meeting's nominees.
  * - The extension for unreached voters: an invitation of the last second counts as undelivered.
  * - Reminders, which may repeat an email or not know of a bounce.

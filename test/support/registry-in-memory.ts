@@ -20,7 +20,7 @@ export const registryInMemory = (content: z.input<typeof RegistryFile>): Registr
     listOrganisations: (province, day) =>
       Promise.resolve(organisations.filter((item) => item.province === province && isInForce(item, day))),
     listOrganisationsPage: unsupported,
-    countUnits: unsupported,
+    countCooperatives: unsupported,
     searchUnits: unsupported,
     listSimilarUnits: unsupported,
     searchHolders: unsupported,

@@ -19,6 +19,7 @@ export const sheetBlocMessages = defineMessages({
       "bloc-name": `Ghi tên khối, tối đa ${maxNameChars} ký tự, ví dụ: Khối thi đua số 1`,
       "bloc-unclear":
         "Tên này có thể là nhiều khối chỉ khác nhau ở dấu. Ghi đủ dấu cho tên khối, trong bảng và ở trang Khối thi đua",
+      "bloc-national": "Đơn vị trực thuộc Liên minh HTX Việt Nam không vào khối của tỉnh; để trống ô này",
       "bloc-two": "Mỗi đơn vị chỉ thuộc một khối trong năm; chỉ ghi một khối",
       "bloc-small": `Khối mà đơn vị này vào hoặc rời đi có dưới ${minMembers} thành viên; xem lại tên khối có gõ nhầm không`,
       "bloc-large": `Một khối có tối đa ${maxMembers} thành viên; chia thành nhiều khối`,
@@ -46,6 +47,7 @@ export const sheetBlocMessages = defineMessages({
       "bloc-name": `Enter a bloc’s name of at most ${maxNameChars} characters, for example Khối thi đua số 1`,
       "bloc-unclear":
         "This may mean several blocs whose names differ only in accents. Write the names with their accents, in the sheet and on the page of blocs",
+      "bloc-national": "A unit of the national Alliance joins no province’s bloc; leave this cell empty",
       "bloc-two": "A unit belongs to one bloc in a year; enter only one",
       "bloc-small": `The bloc that this unit joins or leaves has fewer than ${minMembers} members; check its name for a typing error`,
       "bloc-large": `A bloc has at most ${maxMembers} members; divide it`,

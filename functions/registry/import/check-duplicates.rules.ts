@@ -76,7 +76,7 @@ function isToldApart(above: NamedRow, check: DuplicateCheck): boolean {
 function isNumberTaken(check: DuplicateCheck): boolean {
   const { organisation, identity, context } = check;
   const isNewNumber = identity.unit?.organisation.registrationNumber !== organisation.registrationNumber;
-  const owner = context.byNumber.get(toNumberKey(organisation));
+  const owner = context.numberOwners.get(toNumberKey(organisation));
   return isNewNumber && owner !== undefined && !owner.hasEnded && isUnlistedOther(owner.organisation, check);
 }
 

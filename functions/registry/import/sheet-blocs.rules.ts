@@ -1,5 +1,6 @@
 import type { ImportLine } from "#schemas/registry/registry-sheet.ts";
 import type { Cluster } from "#schemas/registry/registry.ts";
+import { isNationalUnit } from "#schemas/rules/registry/national-unit.rules.ts";
 import { hasLostPart } from "#schemas/rules/registry/replaced-facts.rules.ts";
 import { isDamagedName } from "#schemas/values/damaged-text.ts";
 import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
@@ -118,6 +119,11 @@ function placeUnits(changes: readonly RowChange[], { drafts, storedNames, findOr
 
     const current = byMember.get(id);
     const target = name === undefined ? current : findOrAdd(name);
+    if (target !== current && isNationalUnit(organisation)) {
+      report(row, "bloc", "bloc-national");
+      continue;
+    }
+
     const line = { cell: row.at("bloc"), subject, fact: "bloc", before: current?.bloc.name } as const;
     if (target && hasLostPart(target.bloc, "member", id)) {
       lines.push({ ...line, kind: "replaced-value" });

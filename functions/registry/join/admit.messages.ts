@@ -49,7 +49,8 @@ export const admitMessages = defineMessages({
       registrationNumber: "Ghi mã số như trên giấy đăng ký, ví dụ: 5900 123 456, hoặc để trống",
       reason: "Ghi lý do để người đăng ký biết phải làm gì, từ 5 đến 500 ký tự",
       identity: "Hai tên khác dấu, hoặc địa chỉ khác nhau; hãy chọn đây là đơn vị đã có hay đơn vị khác",
-      alliance: "Tên này là của một Liên minh, không phải của hợp tác xã; hãy sửa tên hoặc từ chối",
+      alliance:
+        "Tên hoặc mã số này là của một Liên minh hay đơn vị trực thuộc, không phải của hợp tác xã; hãy sửa hoặc từ chối",
     },
   },
   en: {
@@ -99,7 +100,8 @@ export const admitMessages = defineMessages({
       registrationNumber: "Enter the number as registered, for example 5900 123 456, or leave it empty",
       reason: "Enter a reason of 5 to 500 characters, so that the applicant knows what to do",
       identity: "The two names differ in accents, or the addresses differ; choose whether this is the same unit",
-      alliance: "This is the name of an alliance, not of a cooperative; correct it or refuse",
+      alliance:
+        "This name or number is that of an alliance or one of its own units, not of a cooperative; correct it or refuse",
     },
   },
 });

@@ -10,6 +10,7 @@ import { keepListFilter } from "#functions/platform/pure/list-filter.ts";
 import type { JoinRecord } from "#schemas/registry/joining.ts";
 import type { Organisation, Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
+import { isNationalUnit } from "#schemas/rules/registry/national-unit.rules.ts";
 import { formatDateTime, toLocalDate, formatLongDate } from "#schemas/values/dates.ts";
 import { describeUnit } from "../organisations/describe-unit.messages.ts";
 import type { UnitMatch } from "../organisations/duplicate-unit.rules.ts";
@@ -106,6 +107,14 @@ function ApplicantDetails({ unit, joining, applicant }: JoinRequestView) {
 function DuplicateNotice({ duplicate, matchedBy, officers }: Props & { readonly duplicate: Organisation }) {
   const { language } = usePageContext();
   const messages = admitMessages[language];
+  // Anybody may apply under its name, and a reviewer must not learn its people that way.
+  if (isNationalUnit(duplicate))
+    return (
+      <Notice kind="warning" title={messages.duplicateTitle(duplicate.name)}>
+        <p>{messages.errors.alliance}</p>
+      </Notice>
+    );
+
   return (
     <Notice kind="warning" title={messages.duplicateTitle(duplicate.name)}>
       <p>{describeUnit(duplicate, language)}</p>

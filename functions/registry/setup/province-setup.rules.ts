@@ -3,6 +3,7 @@ import type { Cluster, Organisation, Person, Season, SeatHolder } from "#schemas
 import { routes } from "#schemas/routes/routes.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
 import { isListedOrganisation } from "#schemas/rules/registry/join-status.rules.ts";
+import { belongsToProvince } from "#schemas/rules/registry/national-unit.rules.ts";
 import { appointPath } from "#schemas/work/obligation.ts";
 import {
   buildOwnNameTask,
@@ -52,7 +53,7 @@ export function buildProvinceTasks(state: SetupState, province: ProvinceSetup): 
       name: "list",
       done:
         officers === "many" ||
-        officers.some((unit) => isListedOrganisation(unit) && unit.province === alliance.province),
+        officers.some((unit) => isListedOrganisation(unit) && belongsToProvince(unit, alliance.province)),
       href: routes.registryUpload(),
     },
     {

@@ -192,7 +192,7 @@ async function loadSearchScope({ registry, clock }: SearchDeps, viewer: Viewer, 
   const lineage = organisationLineage(current.id, alliancesById);
   return {
     search: { ...search, province: current.province },
-    // The national Alliance's own units are in a province too.
+    // The national Alliance's own units have an address in a province too.
     allianceIds: reviewed ?? [...lineage.map(({ id }) => id), nationalAllianceId],
     provinces: lineage.map(({ province }) => province),
     openProvinces,

@@ -5,6 +5,7 @@ import { isAllianceOwnEntry } from "#schemas/earlier-awards/confirming-province.
 import type { EarlierAward } from "#schemas/earlier-awards/earlier-award.ts";
 import type { Organisation, PersonRole } from "#schemas/registry/registry.ts";
 import { areIndependent } from "#schemas/rules/registry/independence.rules.ts";
+import { isNationalUnit } from "#schemas/rules/registry/national-unit.rules.ts";
 import { type Case, isOwnDeskCase, type Judge } from "#schemas/rules/registry/own-case.rules.ts";
 
 /** An organisation and the alliance that is responsible for it today. */
@@ -14,11 +15,11 @@ export type UnitScope = { readonly unit: Organisation; readonly allianceId: stri
 export const findOverseerSeat = (viewer: Viewer, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>
   isAllianceOwnEntry(scope.unit, entry) ? findDeskSeat(viewer) : findAllianceManagerSeat(viewer, scope.allianceId);
 
-export const toEntryCase = (entry: EarlierAward, { id, kind }: Organisation): Case => ({
+export const toEntryCase = (entry: EarlierAward, unit: Organisation): Case => ({
   nominee: { kind: entry.nomineeKind, name: entry.nominee, organisationId: entry.organisationId },
   correctedName: entry.corrects?.before.name,
-  ownerId: id,
-  allianceId: kind === "unit" ? nationalAllianceId : undefined,
+  ownerId: unit.id,
+  allianceId: isNationalUnit(unit) ? nationalAllianceId : undefined,
 });
 
 export const findJudgeSeat = (viewer: Judge, scope: UnitScope, entry: EarlierAward): PersonRole | undefined =>

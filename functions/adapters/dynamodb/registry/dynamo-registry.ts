@@ -2,6 +2,7 @@ import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Registry } from "#functions/ports/registry/registry.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { Organisation, Person, PersonRole, type SeatHolder } from "#schemas/registry/registry.ts";
+import { cooperativeKinds } from "#schemas/rules/award-history.rules.ts";
 import { canonicalJson } from "#schemas/values/audit-chain.ts";
 import { isCurrentOrFuture, isInForce } from "#schemas/values/dates.ts";
 import { compareNames } from "#schemas/values/name-order.ts";
@@ -95,6 +96,15 @@ export function dynamoRegistry(table: WorkTable, clock: Clock): Registry {
         cursor,
       });
       return { ...page, items: page.items.filter((entry) => isInForce(entry, day)) };
+    },
+    countCooperatives: async (province, day) => {
+      const query = {
+        index: "byPlace",
+        partition: indexPartitions.placeOfProvince(province),
+        where: [{ attribute: "kind", anyOf: cooperativeKinds }],
+        inForceOn: day,
+      } as const;
+      return (await table.count(query)).matched;
     },
     ...createUnitNameMethods(table),
     findAllianceByProvince: async (province, day) => {

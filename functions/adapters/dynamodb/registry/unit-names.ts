@@ -19,14 +19,12 @@ const maxDuplicates = 50;
 const maxNames = 200;
 
 /**
- * Creates the registry's methods that count and search a province's units. They read name rows, which are much smaller
+ * Creates the registry's methods that search a province's units. They read name rows, which are much smaller
  * than the units.
  */
 export const createUnitNameMethods = (
   table: WorkTable,
-): Pick<Registry, "listSimilarUnits" | "listUnitsNamedIn" | "countUnits" | "searchUnits"> => ({
-  countUnits: async (province, day) =>
-    (await table.count({ partition: keys.unitName(province, "").PK, inForceOn: day })).matched,
+): Pick<Registry, "listSimilarUnits" | "listUnitsNamedIn" | "searchUnits"> => ({
   searchUnits: async (province, day, name) => {
     const { PK: partition } = keys.unitName(province, "");
     const where = [{ attribute: "name", anyOf: [normaliseUnitName(name)] }];

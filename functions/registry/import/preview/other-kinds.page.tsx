@@ -11,7 +11,7 @@ import { importLineMessages } from "./import-lines.messages.ts";
 
 type Props = Pick<RegistryImport, "choices"> & { readonly lines: readonly ImportLine[] };
 
-/** Offers to check the file again with some of the companies that were left out, because they may change its blocs. */
+/** Offers to check the file again with some of the rows that were left out, because they may change its blocs. */
 export function OtherKindsForm({ choices = [], lines }: Props) {
   const { language } = usePageContext();
   const names = new Set(lines.flatMap(({ kind, subject }) => (kind === "not-cooperative" ? subject : [])));
