@@ -21,6 +21,9 @@ export const ListedPerson = z.object({
 });
 export type ListedPerson = z.infer<typeof ListedPerson>;
 
+/** Only an unconfirmed list expires. Once it has nominations, their pages and reviews need it. */
+export const unconfirmedListDays = 180;
+
 /** A bulk nomination: people uploaded in one spreadsheet for the same award and season. */
 export const PeopleList = z.object({
   id: Id,
@@ -32,7 +35,7 @@ export const PeopleList = z.object({
   people: PositiveInt,
   /** Names that occur more than once and may be duplicates. */
   namesakes: z.array(z.string()),
-  /** What the reader skipped or converted. */
+  /** What the reader quoted, skipped or converted. Confirming clears it, because a remark may tell of an illness. */
   notes: z.array(TableNote).readonly().optional(),
   /** The target state for every row: only validated, a draft each, a submitted dossier each, or withdrawn. */
   state: z.enum(["checked", "drafted", "submitted", "discarded"]),

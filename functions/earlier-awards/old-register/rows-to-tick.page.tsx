@@ -1,10 +1,40 @@
 import { CheckboxGroup } from "#functions/platform/components/forms/choices.tsx";
+import type { FieldError } from "#functions/platform/components/forms/field.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import type { ListedAward } from "#schemas/earlier-awards/award-list.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { describeRow } from "./mended-rows.rules.ts";
 import { oldRegisterMessages } from "./old-register.messages.ts";
-import { type Tick, tickField } from "./rows-to-tick.rules.ts";
+import { footnotesField, type Tick, tickField } from "./rows-to-tick.rules.ts";
+
+type FootnotesProps = {
+  readonly footnotes: readonly string[];
+  readonly isTicked: boolean;
+  readonly errors: readonly FieldError[];
+};
+
+/** Asks once about the notes that name nobody, instead of asking about every row. */
+export function FootnotesTick({ footnotes, isTicked, errors }: FootnotesProps) {
+  const messages = oldRegisterMessages[usePageContext().language];
+  if (footnotes.length === 0) return null;
+
+  return (
+    <CheckboxGroup
+      name={footnotesField}
+      label={messages.footnotes.title}
+      hint={messages.footnotes.hint}
+      options={[
+        {
+          value: "read",
+          label: messages.footnotes.read,
+          hint: <strong>{messages.remark(footnotes.join(" · "))}</strong>,
+        },
+      ]}
+      values={isTicked ? ["read"] : []}
+      errors={errors}
+    />
+  );
+}
 
 type Props = { readonly ticks: readonly Tick[]; readonly unitNames: ReadonlyMap<string, string> };
 

@@ -21,6 +21,9 @@ export type Tick = {
 
 export const tickField = "keep";
 
+/** The one tick that answers all footnotes without a name. Nothing is saved without it. */
+export const footnotesField = "footnotes";
+
 /** More rows than this with one remark share a tick. */
 const maxSingleTicks = 5;
 

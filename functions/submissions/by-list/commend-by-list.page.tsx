@@ -70,11 +70,13 @@ export function CommendByListPage(props: CommendByListProps) {
       return { ...cell, right: `${reason} ${messages.problems[cell.problem]} ${answers}`.trim() };
     }),
   ];
+  // The table of errors has its own notice.
+  const summarised = errors.filter(({ field }) => field !== "lines" || problems.length === 0);
   const needsAnswers = remarkChoices.length > 0 || errors.length > 0 || invalidCells.length > 0;
 
   return (
     <Layout title={messages.title}>
-      <ErrorSummary errors={errors} />
+      <ErrorSummary errors={summarised} />
       <CellErrorTable invalidCells={invalidCells} advice={problems.length > 0 ? messages.correctLines : undefined} />
       <PageHead title={messages.title} caption={season.name} lead={messages.lead} />
       <TableNotes notes={notes} />

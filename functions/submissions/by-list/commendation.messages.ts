@@ -48,7 +48,7 @@ export const commendationMessages = defineMessages({
       "In ở Điều 1 của quyết định, và trên giấy khen của những tên không ghi thành tích riêng. Ví dụ: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
     template: "Tải bảng tính mẫu",
     noList: "Xin gõ danh sách hoặc chọn một bảng tính",
-    wrongLines: "Danh sách có chỗ chưa đúng. Xin sửa ở đây, hoặc sửa tệp rồi tải lên lại",
+    wrongLines: "Sửa ở đây theo bảng ở đầu trang, hoặc sửa tệp rồi tải lên lại",
     correctLines: "Sửa ngay trong danh sách ở dưới, rồi bấm soạn lần nữa.",
     outsiders: { ...outsiderMarks, both: "Tập thể và cá nhân ngoài danh bạ" },
     outsiderHint: "Văn bản in đúng tên, chức vụ và nơi công tác như đã ghi",
@@ -123,7 +123,7 @@ export const commendationMessages = defineMessages({
       "Printed in the decision’s first article, and on the certificate of each name without its own. For example: Đã có thành tích xuất sắc tại Hội chợ năm 2022",
     template: "Download the template",
     noList: "Type the list or choose a spreadsheet",
-    wrongLines: "The list has errors. Correct them here, or correct the file and upload it again",
+    wrongLines: "Make the table’s corrections here, or correct the file and upload it again",
     correctLines: "Correct them in the list below, then draw again.",
     outsiders: {
       individual: "A person outside the registry",

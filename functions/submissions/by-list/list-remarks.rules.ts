@@ -1,3 +1,6 @@
+import { namesGroup } from "#functions/platform/pure/tables/data-rows.ts";
+import type { Group } from "#functions/platform/pure/tables/groups.ts";
+import { opensWithRefusal } from "#functions/platform/pure/tables/remarks/plain-refusals.ts";
 import type { SheetDataRow } from "#functions/platform/pure/tables/rows-by-header.ts";
 import type { AwardCode } from "#schemas/catalogue/awards.ts";
 import type { NamedTable } from "#schemas/documents/table.ts";
@@ -24,12 +27,31 @@ const sentence = /^\P{Ll}.* \p{Ll}+[\d ,.!]*$/u;
 /** Leaves out the notes that were typed in the column of names, which pass for rows without a number. */
 export function withoutNotes<Row extends RemarkedRow>(rows: readonly Row[]): Row[] {
   const isNumbered = rows.some(({ serial }) => serial !== "");
-  return rows.filter(({ serial, text, listUnread }) => {
+  const records = rows.filter(({ serial, text, listUnread }) => {
     const [only = "", ...others] = ownColumns.map((column) => Line.parse(text(column))).filter((cell) => cell !== "");
     const isAlone = serial === "" && others.length === 0 && listUnread().length === 0;
     return !(isAlone && sentence.test(only) && (isNumbered || hintsAtRefusal(only, "proposal")));
   });
+  return withoutNoteGroups(records);
 }
+
+/**
+ * Takes the notes between the rows out of their groups, so that no note is asked about the rows below it. A note has no
+ * number, the STT runs on across it, and it is not worded as a heading.
+ */
+function withoutNoteGroups<Row extends RemarkedRow>(rows: readonly Row[]): Row[] {
+  const notes = new Set(
+    rows.flatMap(({ groups, serial }, index) => {
+      const above = rows[index - 1];
+      const runsOn = above !== undefined && Number.parseInt(serial, 10) === Number.parseInt(above.serial, 10) + 1;
+      return runsOn ? groups.filter((group) => group.row > above.number && isWordedAsNote(group)) : [];
+    }),
+  );
+  return rows.map((row) => ({ ...row, groups: row.groups.filter((group) => !notes.has(group)) }));
+}
+
+const isWordedAsNote = ({ level, text }: Group): boolean =>
+  level === "plain" && !namesGroup(text) && !opensWithRefusal(text) && readHeading(text, "proposal").isDoubtful;
 
 /** Reads what a sheet says that is not known to be harmless: about each row, and in footnotes that name nobody. */
 export function readListRemarks(

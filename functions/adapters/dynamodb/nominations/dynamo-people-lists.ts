@@ -3,7 +3,7 @@ import { splitIntoBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { PeopleListStore } from "#functions/ports/nominations/nominations.ts";
 import type { Clock } from "#functions/ports/system.ts";
 import { DossierFile } from "#schemas/files/dossier.ts";
-import { ListedPerson, PeopleList } from "#schemas/nominations/people-list.ts";
+import { ListedPerson, PeopleList, unconfirmedListDays } from "#schemas/nominations/people-list.ts";
 import { padTo6, type ItemKey } from "../keys.ts";
 import { buildOutboxWrites } from "../messaging/mail-outbox.ts";
 import type { WorkTable } from "../work-table.ts";
@@ -22,8 +22,7 @@ const listKeys = {
   }),
 };
 
-/** Only an unconfirmed list expires. Once it has nominations, their pages and reviews need it. */
-const ttlSeconds = 180 * 86_400;
+const ttlSeconds = unconfirmedListDays * 86_400;
 
 /** People per transaction: the limit is 4 MB, and a person's row can reach 40 KB. */
 const batchSize = 50;

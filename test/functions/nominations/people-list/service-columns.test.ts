@@ -36,7 +36,7 @@ it.each([
 it.each(["Năm sinh", "Thời gian sinh", "Số năm công tác, nơi ở", "Ghi chú"])(
   "says that it does not read a column headed %s",
   async (heading) => {
-    expect(await read(heading, "22")).toEqual({ achievements: merit, isCalledUnread: true });
+    expect(await read(heading, "22")).toMatchObject({ achievements: merit, isCalledUnread: true });
   },
 );
 
@@ -50,6 +50,14 @@ it.each(["064185001234", "0912 345 678", "0912-345-678", "12/03/1975", "1975-03-
 it("says which cell it did not keep, without storing its text", async () => {
   const { dropped } = await read("Thời gian công tác", "Từ 01/03/2001 đến nay");
   expect(dropped).toEqual([{ at: "2", text: "Thời gian công tác" }]);
+});
+
+it.each<[string, object[] | undefined]>([
+  ["Số năm gắn bó", [{ at: "", text: "Số năm gắn bó" }]],
+  ["Quá trình công tác", [{ at: "", text: "Quá trình công tác" }]],
+  ["Năm sinh", undefined],
+])("says how to write the heading %s, if it is one of service", async (heading, dropped) => {
+  expect((await read(heading, "22")).dropped).toEqual(dropped);
 });
 
 it("does not let the years stand in for missing achievements", async () => {

@@ -155,6 +155,11 @@ it("names a typed line that is longer than a sheet's cell may be", async () => {
   expect([page.status, page.alerts.join()]).toEqual([422, expect.stringContaining("Dòng 2 dài hơn 32.767 ký tự")]);
 });
 
+it("announces a wrong line once", async () => {
+  const { alerts } = await post({ lines: "Lê An; HTX Pô Kô" });
+  expect(alerts).toEqual([expect.stringContaining("Có 1 ô cần sửa")]);
+});
+
 it("sends the office back to its sheet only for an error that the lines cannot mend", async () => {
   const advice = "Sửa các ô này trong bảng tính";
   expect((await post({}, { csv: "Họ và tên,Đơn vị,Chức vụ\nLê An,HTX Pô Kô," })).text).not.toContain(advice);
