@@ -5,7 +5,7 @@ import { addSeconds, toLocalDate } from "#schemas/values/dates.ts";
 import { closeOfBusiness, nextWorkingTime } from "#schemas/values/working-days.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
 
-type Schedule = Pick<SessionSummary, "body" | "calledAt" | "closesAt" | "opensAt" | "round" | "secondsToAnswer">;
+export type Schedule = Pick<SessionSummary, "body" | "calledAt" | "closesAt" | "opensAt" | "round" | "secondsToAnswer">;
 
 /** Whether the members were invited to this round before its start. A second round starts at once. */
 export const isScheduled = ({ calledAt, round }: Pick<Schedule, "calledAt" | "round">): boolean =>

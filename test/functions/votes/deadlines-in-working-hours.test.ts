@@ -11,6 +11,9 @@ import { aSession } from "#test/support/a-session.ts";
 const at = (day: number, time: string) => new Date(`2022-10-${day}T${time}:00+07:00`).toISOString();
 const opensAt = at(10, "08:00");
 
+const aMeeting = (day: number) =>
+  aSession({}, { body: "council", opensAt: at(day, "08:00"), closesAt: at(day, "11:30"), secondsToAnswer: 3.5 * 3600 });
+
 describe("downtime", () => {
   it.each([
     { day: 12, to: at(13, "09:00") },
@@ -19,6 +22,40 @@ describe("downtime", () => {
     const round = { opensAt, closesAt: at(day, "17:00"), results: [] };
     const outage = { from: at(day, "15:00"), to: at(day, "23:00") };
     expect(planDowntimeExtension(round, [outage], outage.to)).toEqual({ to, lostSeconds: 7200 });
+  });
+
+  // The 15th is a Saturday.
+  it.each([
+    ["that ends before the closing", 11, "09:00", at(11, "09:20"), at(11, "11:50")],
+    ["of minutes across the closing", 11, "11:25", at(11, "11:40"), at(11, "11:55")],
+    ["of hours across the closing", 11, "11:25", at(11, "14:00"), at(11, "16:35")],
+    ["that lasts until the evening", 11, "11:25", at(11, "20:00"), at(12, "11:00")],
+    ["from before the start", 11, "06:00", at(11, "11:35"), at(11, "15:35")],
+    ["on a Saturday, with the members in the room", 15, "11:10", at(15, "11:40"), at(15, "12:10")],
+    ["on a Saturday, after which they have left", 15, "11:25", at(15, "14:00"), at(17, "09:35")],
+  ])("%s is made good to a meeting", (_outage, day, from, now, closing) => {
+    const outages = [{ from: at(day, from), to: now }];
+    expect(planDowntimeExtension(aMeeting(day), outages, now)?.to).toBe(closing);
+  });
+
+  it("gives a late meeting all the time that it lost, also beyond four hours", () => {
+    const late = { ...aMeeting(11), closesAt: at(11, "13:00") };
+    const outage = { from: at(11, "08:30"), to: at(11, "13:10") };
+    expect(planDowntimeExtension(late, [outage], outage.to)?.to).toBe(at(11, "17:40"));
+  });
+
+  it("counts a meeting's second outage, which began before the first was made good", () => {
+    const outages = [
+      { from: at(11, "11:25"), to: at(11, "11:29") },
+      { from: at(11, "11:31"), to: at(11, "13:31") },
+    ];
+    expect(planDowntimeExtension(aMeeting(11), outages, at(11, "13:31"))?.to).toBe(at(11, "15:31"));
+  });
+
+  it("gives a vote of several days only the minutes before its closing", () => {
+    const round = { ...aMeeting(11), opensAt, secondsToAnswer: 27.5 * 3600 };
+    const outage = { from: at(11, "11:25"), to: at(11, "14:00") };
+    expect(planDowntimeExtension(round, [outage], outage.to)?.to).toBe(at(11, "14:05"));
   });
 
   it("extends a vote only once on a host that is switched off every night", () => {

@@ -21,9 +21,10 @@ import { updateSeating, loadMandates, loadRoundElectorate } from "../../seats/se
 import { notifyLeftOut } from "../early/left-out.ts";
 import { loadActingOpener, loadOverseerSeat } from "../find-session.ts";
 import { logDowntimeExtension } from "../manage/extend-for-downtime.ts";
+import { isVoteAtMeeting } from "../schedule.rules.ts";
 import { loadSeatedNoticeRecipients, loadSeatedMembers } from "../seated-members.ts";
 import { ballotInvitationMailId, listBallotRecipients } from "../session.mails.ts";
-import { buildExtensionMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
+import { buildExtensionMail, buildMeetingOutageMail, buildUnreachedVotersMail } from "./invite-voters.mails.ts";
 import { notifyDeferredNominations } from "./notify-deferred.ts";
 
 const dependencies = [
@@ -70,7 +71,7 @@ export async function inviteVoters(
   const extension = findRoundExtension(session);
   if (extension) {
     await notifyVotersOfExtension(deps, stored, deputies, extension);
-    if (extension.unreached) await notifyOrganisers(deps, session, extension);
+    await notifyOrganisers(deps, session, extension);
     await logDowntimeExtension(deps, session, extension);
   } else {
     await sendInvitations(deps, session, deputies);
@@ -197,20 +198,25 @@ async function notifyVotersOfExtension(
   await mailer.send(...toMembers, ...toSuccessors);
 }
 
-/** Notifies the session's opener and the desk of an automatic extension, and of how to reach the affected members. */
+/** Notifies the session's opener and the desk of an automatic extension after which they must call on members. */
 async function notifyOrganisers(
   { mailer, registry, clock, publicUrl }: Pick<Deps, "clock" | "mailer" | "publicUrl" | "registry">,
   session: Session,
   extension: NumberedExtension,
 ): Promise<void> {
+  const wasMeetingCutOff =
+    extension.lostSeconds !== undefined && isVoteAtMeeting({ ...session, closesAt: extension.from });
+  if (!extension.unreached && !wasMeetingCutOff) return;
+
   const seat = await loadOverseerSeat({ registry }, session);
   const desk = await registry.listSeatHolders(seat, toLocalDate(clock.now()));
   const opener = await loadActingOpener({ clock, registry }, session);
   const people = [...(opener ? [opener] : []), ...desk.map(({ person }) => person)];
 
   const url = `${publicUrl}${routes.session(session.id)}`;
+  const buildMail = wasMeetingCutOff ? buildMeetingOutageMail : buildUnreachedVotersMail;
   // The email id deduplicates, so an opener who is also on the desk gets only one.
-  await mailer.send(...people.map((to) => buildUnreachedVotersMail(session, to, extension, url)));
+  await mailer.send(...people.map((to) => buildMail(session, to, extension, url)));
 }
 
 export const handler = step({
