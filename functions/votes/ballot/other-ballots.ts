@@ -3,12 +3,32 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { sessionDisplayState } from "#schemas/rules/votes/rounds.rules.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { SessionSummary, Voter } from "#schemas/votes/session.ts";
+import { listWaitingIds } from "../results/results.rules.ts";
 import { selectCurrentLinks } from "../session/current-links.rules.ts";
+import type { LiveBallotLink } from "./ballot-link.ts";
+import type { BallotStatus } from "./ballot-state.page.tsx";
 import { loadOwnBallot, type ownBallotDependencies, sendOwnBallotLink } from "./own-ballot.ts";
 
+type OtherVoteDeps = Pick<Deps, "clock" | "registry" | "sessions" | "taskSources">;
+
+type NamedVotes = { readonly repeats: readonly SessionSummary[]; readonly otherVotes: readonly SessionSummary[] };
+
+/** Loads the member's open votes that her link's page names. A repeat is named to all, because it may last minutes. */
+export async function loadNamedVotes(
+  deps: OtherVoteDeps,
+  { session, voter, byDeputy, outcome }: LiveBallotLink & { readonly outcome: BallotStatus },
+): Promise<NamedVotes> {
+  const waitingIds = new Set(listWaitingIds(session));
+  const namesOthers = outcome === "already-cast" && !byDeputy;
+  const open = namesOthers || waitingIds.size > 0 ? await loadOtherOpenVotes(deps, voter, session.id) : [];
+
+  const repeats = open.filter(({ listedIds = [] }) => listedIds.some((id) => waitingIds.has(id)));
+  return { repeats, otherVotes: namesOthers ? open.filter((vote) => !repeats.includes(vote)) : [] };
+}
+
 /** Lists the open votes to which a member was invited, apart from one, whether or not the member has voted. */
-export async function loadOtherOpenVotes(
-  { clock, registry, sessions, taskSources }: Pick<Deps, "clock" | "registry" | "sessions" | "taskSources">,
+async function loadOtherOpenVotes(
+  { clock, registry, sessions, taskSources }: OtherVoteDeps,
   { personId, email }: Voter,
   exceptId: string,
 ): Promise<SessionSummary[]> {

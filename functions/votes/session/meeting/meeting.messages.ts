@@ -1,4 +1,5 @@
 import { defineMessages } from "#functions/platform/messages/catalogue.ts";
+import { withCount } from "#schemas/values/plural.ts";
 
 /** Messages for entering and showing the form, place, secretary and attendance of a meeting. */
 export const meetingMessages = defineMessages({
@@ -30,6 +31,12 @@ export const meetingMessages = defineMessages({
       closed: "Phiên đã kết thúc nên không sửa được nữa",
       closedNext: "Nếu biên bản còn thiếu, thư ký ghi bổ sung bằng tay trên bản in trước khi ký.",
       corrected: "Sửa thông tin cuộc họp",
+    },
+    renumbered: {
+      title: (count: number) => `${count} đối tượng có số thứ tự mới`,
+      cause: (title: string) => `Danh sách này khác danh sách của phiên “${title}”.`,
+      example: (name: string, from: number, to: number) => `${name} trước là số ${from}, nay là số ${to}.`,
+      next: "Xin in lại bảng danh sách, hoặc nhắc các thành viên bỏ phiếu theo tên, không theo số trên bảng cũ.",
     },
     errors: {
       "form-unknown": () => "Chọn một hình thức họp trong danh sách",
@@ -69,6 +76,12 @@ export const meetingMessages = defineMessages({
       closed: "The session has ended and can no longer be corrected",
       closedNext: "If the minutes lack something, the secretary adds it by hand before signing them.",
       corrected: "Meeting corrected",
+    },
+    renumbered: {
+      title: (count) => `The list renumbers ${withCount(count, "nominee")}`,
+      cause: (title) => `It differs from the list of “${title}”.`,
+      example: (name, from, to) => `${name} was number ${from}, and is now number ${to}.`,
+      next: "Print the table again, or tell the members to vote by name and not by the old table’s numbers.",
     },
     errors: {
       "form-unknown": () => "Choose a form of meeting from the list",

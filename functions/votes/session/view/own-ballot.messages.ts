@@ -17,6 +17,11 @@ export const ownBallotMessages = defineMessages({
       signedIn: "Mở bằng tài khoản",
       sent: "Xin xem hộp thư. Thư mời của mỗi phiên được gửi lại nhiều nhất một lần mỗi giờ",
     },
+    repeat: {
+      title: "Đang bỏ phiếu lại",
+      lead: "Đường dẫn này không mở được lá phiếu mới. Xin dùng đường dẫn trong thư mời của phiên dưới đây.",
+      forDeputy: "Ông/bà chỉ bỏ phiếu thay được khi thành viên cử ông/bà một lần nữa, bằng thư mời của phiên dưới đây.",
+    },
   },
   en: {
     title: "Your ballot",
@@ -32,6 +37,11 @@ export const ownBallotMessages = defineMessages({
       resend: "Email me the invitation again",
       signedIn: "Open with my account",
       sent: "Please check your inbox. Each vote’s invitation is sent again at most once an hour",
+    },
+    repeat: {
+      title: "The vote is being repeated",
+      lead: "This link does not open the new ballot. Use the link in the invitation to the vote below.",
+      forDeputy: "You can vote only if the member names you again, through the invitation to the vote below.",
     },
   },
 });
