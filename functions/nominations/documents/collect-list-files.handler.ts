@@ -15,9 +15,9 @@ import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { loadLatestNominations } from "../dossier/season-nominations.ts";
 import { loadOwnPeopleList } from "../people-list/find-people-list.ts";
-import { sharedDocumentSlots, takesFiles } from "../people-list/people-list.rules.ts";
+import { judgeListSubmitAttempt, sharedDocumentSlots, takesFiles } from "../people-list/people-list.rules.ts";
 import { submitMessages } from "../submit/submit.messages.ts";
-import { noteRemoval } from "../submit/timely-attempt.rules.ts";
+import { isKeptOnTime, noteRemoval } from "../submit/timely-attempt.rules.ts";
 import { CollectFilesPage } from "./collect-files.page.tsx";
 import { filesMessages } from "./files.messages.ts";
 import { fileEditRedirectSuffix, listRemovedIds, parseFileEdit } from "./files.rules.ts";
@@ -99,11 +99,14 @@ async function showFiles(
     { id: list.id, returnPath: uploadUrl, files, slots },
   );
 
+  const now = deps.clock.now();
+  const isSeasonClosed = season.closes < toLocalDate(now);
   return htmlReply(pageContext, CollectFilesPage, {
     ...uploads,
     slots,
     reuseOffers: await loadOffers(deps, list, season, { files, pending: uploads.uploadStatus.pending }),
-    isLastDay: season.closes === toLocalDate(deps.clock.now()),
+    isLastDay: season.closes === toLocalDate(now),
+    isKeptOnTime: isKeptOnTime({ status: judgeListSubmitAttempt(list, files, now), isSeasonClosed }),
     isReuseRefused: query.get("said") === "notReused",
     pageInfo: {
       over: `${messages.forAll(list.people)} · ${shortAwardName(list.award)[language]}`,

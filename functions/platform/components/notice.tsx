@@ -13,7 +13,7 @@ const icons: Readonly<Record<NoticeKind, IconName>> = {
 
 type Props = {
   readonly kind: NoticeKind;
-  readonly title: string;
+  readonly title: Child;
   /** For the outcome of the act that loaded the page. At most one notice on a page may take it. */
   readonly takesFocus?: boolean;
   readonly children?: Child;

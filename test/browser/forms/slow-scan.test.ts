@@ -87,6 +87,19 @@ it("shows the end of a check without a reload, and leaves the picker where it wa
   expect(await listPages(page)).toEqual(["1.png", "2.png"]);
 });
 
+it("says that a check has ended, and keeps what she typed meanwhile", async () => {
+  await using visit = await openDraft("A Gõ");
+  const { page } = visit;
+  await send(page, "minutes", "1.png");
+  const merit = page.locator("[name=merit]");
+  await merit.fill("Đã có thành tích");
+
+  await finishScans();
+  await page.locator("#minutes").getByRole("link", { name: "Xem kết quả kiểm tra" }).waitFor();
+  expect(await page.locator("#minutes header").textContent()).toContain("Đã có kết quả kiểm tra");
+  expect(await merit.inputValue()).toBe("Đã có thành tích");
+});
+
 it("keeps a photo that is taken while the one before it is refused, and the place of that one", async () => {
   await using visit = await openDraft("A Hỏng");
   const { page } = visit;
