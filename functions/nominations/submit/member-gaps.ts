@@ -9,7 +9,8 @@ export type MemberGaps = Readonly<Record<"whole" | "withGap" | "unchecked", read
 /** Each costs one of the page's requests, and a list may have a thousand members. */
 const maxCheckedMembers = 5;
 
-export const mayHaveOwnPapers = (member: Nomination): boolean => mayHaveEvent(member, ["file-accepted", "file-refused"]);
+export const mayHaveOwnPapers = (member: Nomination): boolean =>
+  mayHaveEvent(member, ["file-accepted", "file-refused"]);
 
 /** Looks for recorded gaps in the likeliest drafts: those that had a file refused, and then the latest changed. */
 export async function loadMemberGaps(

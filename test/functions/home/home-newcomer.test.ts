@@ -1,6 +1,10 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { listNominations } from "#functions/nominations/list/list-nominations.handler.ts";
 import { sendDailyDigestNow } from "#functions/work/digest/send-daily-digest.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
+import { routes } from "#schemas/routes/routes.ts";
+import { aSignedInRequest } from "#test/support/a-request.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 import { runWorkSource } from "#test/support/work-sources.ts";
 import { homeFixture } from "./home-fixture.ts";
@@ -42,4 +46,18 @@ it("the province's late reminders call the deadline missed", async () => {
   const texts = deps.mails.map(({ subject, text }) => `${subject} ${text}`.replaceAll(/\s+/gu, " "));
   expect(texts.join()).toContain("Cần xác nhận, quá hạn 17/10/2022: HTX Mới 1");
   expect(texts.join()).toContain("trước đây, quá hạn 17/10/2022: HTX Pô Kô");
+});
+
+it("offers an officer no new nomination once her unit has ended", async () => {
+  const findOffers = async () => {
+    const overview = parsePage(await listNominations(deps, aSignedInRequest(signedInAs("hoa"))));
+    return [await deps.home("hoa"), overview].map(({ links }) =>
+      links.some(({ href }) => href === routes.newNomination()),
+    );
+  };
+  expect(await findOffers()).toEqual([true, true]);
+
+  const organisations = [{ ...(await deps.registry.findOrganisation("htx-po-ko")), until: "2022-10-01" }];
+  await deps.importRegistryFile(RegistryFile.parse({ organisations }));
+  expect(await findOffers()).toEqual([false, false]);
 });
