@@ -35,7 +35,7 @@ export async function suggestAwardYear(
   return hasPreparedThisYear && !hasPreparedLastYear ? thisYear : thisYear - 1;
 }
 
-/** A province's further season is for this year. Early in the year it is for the last, if that is its next annual one. */
+/** A province prepares this year. Early in the year it prepares the last, if that has its next annual season. */
 export function suggestFurtherYear(seasons: readonly Pick<Season, "kind" | "year">[], today: LocalDate): number {
   const thisYear = yearOf(today);
   const annualYears = seasons.filter(({ kind }) => kind === "annual").map(({ year }) => year);
@@ -43,8 +43,21 @@ export function suggestFurtherYear(seasons: readonly Pick<Season, "kind" | "year
   return isFirstQuarter(today) && isLastYearNext ? thisYear - 1 : thisYear;
 }
 
+/**
+ * Returns the year of a province's new season, or undefined if the office must say it. Early in the year, a missing
+ * season for last year may be still to come or skipped, and a season's year can never be changed.
+ */
+export function findPlainSeasonYear(
+  seasons: readonly Pick<Season, "kind" | "year">[],
+  today: LocalDate,
+): number | undefined {
+  const thisYear = yearOf(today);
+  const hasLastYears = seasons.some(({ kind, year }) => kind === "annual" && year === thisYear - 1);
+  return isFirstQuarter(today) && !hasLastYears ? undefined : thisYear;
+}
+
 /** A thematic or ad-hoc season does not show in which month a province decides its yearly awards. */
-export const hasAnnualSeason = (seasons: readonly Pick<Season, "kind">[]): boolean =>
+const hasAnnualSeason = (seasons: readonly Pick<Season, "kind">[]): boolean =>
   seasons.some(({ kind }) => kind === "annual");
 
 const isFirstQuarter = (day: LocalDate): boolean => day <= `${yearOf(day)}-03-31`;

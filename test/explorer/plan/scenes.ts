@@ -222,7 +222,8 @@ const closingNightScene: Scene = (world, chooser) => {
   if (!world.traits.includes("scan-lag")) return [];
   const { units, reviewer } = pickProvince(world, chooser, "MERIT_PROVINCE");
   const today = [formatShortDate(world.today())];
-  const season = { name: [`Đợt xét ngày ${today[0]}`], kind: ["thematic"], opens: today, closes: today };
+  const year = [world.today().slice(0, 4)];
+  const season = { name: [`Đợt xét ngày ${today[0]}`], kind: ["thematic"], year, opens: today, closes: today };
   return [[send(reviewer, "/province/seasons", season), { move: "submit-at-closing", unit: units[0]?.id ?? "" }]];
 };
 

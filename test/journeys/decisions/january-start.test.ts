@@ -151,7 +151,10 @@ it("takes one province from 2 January to last year's flag", async () => {
   const units = sampleUnits(province, "cooperative", 4).map((unit) => ({ ...unit, bloc: "1" }));
   await importUnits(reviewer, { province }, units);
   expect((await reviewer.open("/blocs")).text).toContain("Khối 1");
-  const { links } = await postForm(reviewer, "/province/seasons", "name", {});
+  const { links } = await postForm(reviewer, "/province/seasons", "name", {
+    name: "Khen thưởng năm 2026",
+    year: "2026",
+  });
   const season = new URL(links.find(({ href }) => href.includes("?season="))!.href).searchParams.get("season")!;
 
   await goTo(host, firstWorkingDay);

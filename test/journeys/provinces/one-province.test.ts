@@ -173,7 +173,7 @@ it("takes a system that serves one province through a year", async () => {
     expect(JSON.stringify(exported)).toContain(rightName);
 
     // The medal is for life.
-    const again = await startMedal(reviewer, await openSeason(reviewer, "Đợt sau", {}), rightName);
+    const again = await startMedal(reviewer, await openSeason(reviewer, "Đợt sau", { year: "2021" }), rightName);
     expect([again.status, again.text]).toEqual([422, expect.stringContaining(`năm ${year}`)]);
   } finally {
     closeBrowsers();
