@@ -19,6 +19,8 @@ type Props = {
   readonly blockedBy: NominationObstacle | undefined;
   /** Id of the cooperative on whose behalf the user writes. */
   readonly unit: string | undefined;
+  /** The user writes as the province's reviewer. */
+  readonly isReviewer: boolean;
   /** The officer's unit with which the award's form starts. */
   readonly organisation: string | undefined;
   readonly today: LocalDate;
@@ -26,7 +28,7 @@ type Props = {
 
 export function ChooseAwardPage(props: Props) {
   const { language } = usePageContext();
-  const { seasons, blockedBy, unit } = props;
+  const { seasons, blockedBy, unit, isReviewer } = props;
   if (blockedBy) return <BlockedPage obstacle={blockedBy} />;
 
   const messages = startMessages[language];
@@ -34,13 +36,16 @@ export function ChooseAwardPage(props: Props) {
   const national = offers.filter(({ award }) => isNationalAward(award));
   const onPaper = offers.filter(({ award }) => isPaperAward(award));
   const others = offers.filter((offer) => !national.includes(offer) && !onPaper.includes(offer));
-  const deadline = formatFirstDeadline(national.length > 0 ? national : offers, language);
+  // A reviewer mostly enters the paper dossiers of her own province's season.
+  const isOwn = (offer: AwardOffer) => offer.seasons.some(({ allianceId }) => allianceId !== undefined);
+  const leadsWithNational = national.length > 0 && !(isReviewer && offers.some(isOwn));
+  const deadline = formatFirstDeadline(leadsWithNational ? national : [...others, ...onPaper], language);
 
   return (
     <Layout title={messages.title}>
       <PageHead
         title={messages.title}
-        caption={national.length > 0 ? messages.nationalGrantor : undefined}
+        caption={leadsWithNational ? messages.nationalGrantor : undefined}
         lead={deadline && messages.lead(deadline)}
       />
       {seasons.every(({ obstacles }) => obstacles.length > 0) && (
@@ -49,20 +54,13 @@ export function ChooseAwardPage(props: Props) {
         </Notice>
       )}
       <UnpledgedNotice obstacles={seasons.flatMap(({ unpledged }) => unpledged)} canRegister={unit === undefined} />
-      {nomineeGroups.map((group) => {
-        const grouped = national.filter(({ award }) => nomineeGroupOf(getAward(award)) === group);
-        return (
-          grouped.length > 0 && (
-            <section aria-labelledby={group}>
-              <h2 id={group}>{messages.forKinds[group]}</h2>
-              <AwardList {...props} offers={grouped} />
-            </section>
-          )
-        );
-      })}
+      {leadsWithNational && <NationalOffers {...props} offers={national} />}
       <OwnTitles seasons={seasons} offers={offers} />
-      <FoldedOffers {...props} title={messages.otherGrantors} offers={others} open={national.length === 0} />
-      <FoldedOffers {...props} title={messages.nationalGrantor} offers={onPaper} open={national.length === 0} />
+      <FoldedOffers {...props} title={messages.otherGrantors} offers={others} open={!leadsWithNational} />
+      <FoldedOffers {...props} title={messages.nationalGrantor} offers={onPaper} open={!leadsWithNational} />
+      {!leadsWithNational && (
+        <FoldedOffers {...props} title={messages.nationalGrantor} offers={national} open={false} />
+      )}
       <ComingSeasons {...props} />
     </Layout>
   );
@@ -82,6 +80,23 @@ function BlockedPage({ obstacle }: { readonly obstacle: NominationObstacle }) {
 }
 
 const nomineeGroups = ["both", "collective", "individual"] as const;
+
+function NationalOffers(props: Props & { readonly offers: readonly AwardOffer[] }) {
+  const { forKinds } = startMessages[usePageContext().language];
+  const grouped = Map.groupBy(props.offers, ({ award }) => nomineeGroupOf(getAward(award)));
+  return (
+    <>
+      {nomineeGroups
+        .filter((group) => grouped.has(group))
+        .map((group) => (
+          <section aria-labelledby={group}>
+            <h2 id={group}>{forKinds[group]}</h2>
+            <AwardList {...props} offers={grouped.get(group) ?? []} />
+          </section>
+        ))}
+    </>
+  );
+}
 
 function nomineeGroupOf({ for: kinds }: Award): (typeof nomineeGroups)[number] {
   if (kinds.length > 1) return "both";

@@ -25,6 +25,7 @@ export const chooseAward = async (
   htmlReply(pageContext, ChooseAwardPage, {
     ...(await loadOfferedSeasons(deps, seats, unit)),
     unit,
+    isReviewer: seats.some(({ role }) => role === "reviewer"),
     organisation: query.get("organisation") ?? undefined,
     today: toLocalDate(deps.clock.now()),
   });
