@@ -16,6 +16,7 @@ const dependencies = [
   providers.makeWorkbook,
   providers.nominations,
   providers.registry,
+  providers.submissions,
 ];
 
 const maxRows = 2000;

@@ -18,12 +18,16 @@ import { formatDecisionNumber, yearOf } from "#schemas/rules/decisions/decision-
 import { buildDecidedRow } from "#schemas/rules/decisions/issued-award.rules.ts";
 import { formatShortDate, isInForce, toLocalDate } from "#schemas/values/dates.ts";
 import { compareAlliances, compareNames } from "#schemas/values/name-order.ts";
+import { loadOutsiderIds } from "./load-outsider-ids.ts";
 import { loadUnmarkedPosts } from "./load-unmarked-posts.ts";
 import { registerMessages } from "./register.messages.ts";
 import type { RegisterView } from "./register.page.tsx";
 import { listOpenProvinces, listProvinces, listReviewedIds, toRegisterLines } from "./register.rules.ts";
 
-type RegisterDeps = Pick<Deps, "awardRegister" | "clock" | "decisions" | "earlierAwards" | "nominations" | "registry">;
+type RegisterDeps = Pick<
+  Deps,
+  "awardRegister" | "clock" | "decisions" | "earlierAwards" | "nominations" | "registry" | "submissions"
+>;
 export type RegisterRequest = Pick<SignedInRequest, "pageContext" | "query" | "viewer">;
 type Slice = { readonly limit: number; readonly cursor: string | undefined };
 type Listing = Omit<RegisterView, "lines" | "next"> & { readonly rows: Page<RegisterRow> };
@@ -36,13 +40,14 @@ export async function loadRegister(deps: RegisterDeps, request: RegisterRequest,
     throw new NotFound("The viewer may see the register only by year");
 
   const [{ rows, ...view }, alliances] = await Promise.all([load(deps, request, slice), deps.registry.listAlliances()]);
-  const [units, posts] = await Promise.all([
+  const [units, posts, outsiderIds] = await Promise.all([
     deps.registry.findOrganisations([...new Set(rows.items.map((row) => row.organisationId))]),
     loadUnmarkedPosts(deps, rows.items),
+    loadOutsiderIds(deps, rows.items, alliances),
   ]);
   return {
     ...view,
-    lines: toRegisterLines(rows.items, units, listOpenProvinces(viewer, alliances), posts),
+    lines: toRegisterLines(rows.items, units, listOpenProvinces(viewer, alliances), posts, outsiderIds),
     next: rows.next,
   };
 }

@@ -13,6 +13,7 @@ const dependencies = [
   providers.earlierAwards,
   providers.nominations,
   providers.registry,
+  providers.submissions,
 ];
 
 const linesPerPage = 100;

@@ -6,6 +6,7 @@ import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { answerEntry } from "#functions/earlier-awards/answer-entry.handler.ts";
 import { enterAward } from "#functions/earlier-awards/enter-award.handler.ts";
 import { downloadProvinceReport } from "#functions/reports/province/download-province-report.handler.ts";
+import { showRegister } from "#functions/tracking/award-register/show-register.handler.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
 import type { PrintedCertificates } from "#schemas/documents/certificate-document.ts";
 import type { DecisionDocument } from "#schemas/documents/document.ts";
@@ -70,6 +71,8 @@ function aRequest(who: string, query: string, params: Fields = {}, fields?: Fiel
 
 const readReport = async () =>
   listParagraphs(await downloadProvinceReport(deps, aRequest("lan", "year=2022"))).join("|");
+
+const readRegister = async () => parsePage(await showRegister(deps, aRequest("lan", "year=2022"))).text;
 
 it("draws an uploaded sheet after its questions, and asks none when it is drawn again", async () => {
   const csv = `STT,Họ và tên,"Chức vụ, đơn vị công tác"
@@ -176,6 +179,14 @@ describe("an outsider", () => {
     expect(report).toMatch(/Công ty An Phát\|+Giấy khen/u);
   });
 
+  it("is not the alliance's member in the register, as its own officer is", async () => {
+    await file(`${line}\nCông ty An Phát; Tập thể ngoài danh bạ\nLê An; lm-kon-tum; Kế toán`);
+    const register = await readRegister();
+    expect(register).toContain("Trần Thị Hoa (Chủ tịch UBND xã An Lạc) Ngoài danh bạ");
+    expect(register).toContain("Công ty An Phát Ngoài danh bạ");
+    expect(register).toContain("Lê An Liên minh");
+  });
+
   it("has her corrected post, with nothing added, wherever she is named", async () => {
     const id = await file(line);
     const position = "Phó Chủ tịch UBND xã An Lạc";
@@ -200,6 +211,7 @@ describe("an outsider", () => {
     expect(holders).toMatchObject([{ name: "Bà Trần Thị Hòa", about: position }]);
     const report = await readReport();
     expect(report).toContain(`Trần Thị Hòa|${position}|Giấy khen`);
+    expect(await readRegister()).toContain(`Trần Thị Hòa (${position}) Ngoài danh bạ`);
     expect(report.match(/Trần Thị H[oò]a/gu)).toHaveLength(1);
     expect(await listRepeated(`Trần Thị Hòa; Cá nhân ngoài danh bạ; ${position}`)).toEqual(["Trần Thị Hòa"]);
   });
