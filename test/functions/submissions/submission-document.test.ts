@@ -93,3 +93,11 @@ it("lists ranked units by bloc and rank, before the others", () => {
     ["HTX Dừa", "HTX Cúc", "HTX Bình", "HTX An"],
   ]);
 });
+
+it.each([
+  ["annual", "Thi đua", /^Liên minh/u],
+  ["thematic", "Hội chợ", /^Trong đợt khen thưởng “Hội chợ” năm 2025, Liên minh/u],
+  ["ad-hoc", "Chống bão 2025", /^Trong đợt khen thưởng “Chống bão 2025”, Liên minh/u],
+] as const)("names its season unless that is annual: %s", (kind, name, opening) => {
+  expect(aSubmissionDocument({ season: { kind, name, year: 2025 } }).paragraphs[0]).toMatch(opening);
+});
