@@ -9,13 +9,16 @@ type Props<Row> = {
   readonly question: UnitQuestion<Row>;
   readonly describeRow: (row: Row) => string;
   readonly otherAnswers?: readonly { readonly value: string; readonly label: string; readonly hint: string }[];
+  /** Says why a unit is offered, if its name does not. */
+  readonly explainChoice?: (unitId: string) => readonly string[];
   readonly errors?: readonly FieldError[];
 };
 
 const maxShownRows = 3;
 
 /** No unit is preselected, even a single one: the nearest name may be another cooperative's. */
-export function UnitQuestionField<Row>({ question, describeRow, otherAnswers = [], errors = [] }: Props<Row>) {
+export function UnitQuestionField<Row>(props: Props<Row>) {
+  const { question, describeRow, otherAnswers = [], explainChoice, errors = [] } = props;
   const messages = unitQuestionMessages[usePageContext().language];
   const { field, name, address, asked, choices, answer } = question;
   const rows = asked.slice(0, maxShownRows).map(({ row }) => describeRow(row));
@@ -23,7 +26,12 @@ export function UnitQuestionField<Row>({ question, describeRow, otherAnswers = [
   const units = choices.map((unit) => ({
     value: toUnitAnswer(unit.id),
     label: unit.name,
-    hint: [unit.place, unit.registrationNumber, unit.until && messages.until(formatShortDate(unit.until))]
+    hint: [
+      ...(explainChoice?.(unit.id) ?? []),
+      unit.place,
+      unit.registrationNumber,
+      unit.until && messages.until(formatShortDate(unit.until)),
+    ]
       .filter(Boolean)
       .join(" · "),
   }));

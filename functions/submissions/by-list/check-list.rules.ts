@@ -10,7 +10,7 @@ import { markTitles } from "../awardee-rows/person-cell.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import type { Listed } from "../draw/printed-order.rules.ts";
 import type { DossierFinder } from "./list-dossiers.rules.ts";
-import { identifyListed, type KnownPerson } from "./list-namesakes.rules.ts";
+import { identifyListed, type KnownPerson, type Standing } from "./list-namesakes.rules.ts";
 import { type ColumnProblem, type ListUnits, readNominee } from "./list-nominee.rules.ts";
 import { readOutsiderKind } from "./list-outsiders.rules.ts";
 import type { ListRow } from "./list-sheet.rules.ts";
@@ -23,7 +23,12 @@ export type ListProblem = {
   readonly href?: string;
   /** Who has the award already, or why the line's bloc decides it. */
   readonly reason?: string;
+  /** What tells the line apart from a holder of its name. */
+  readonly answers?: string;
 };
+
+/** The row from which a nominee was read. */
+export type LineOrigin = Standing & { readonly rowIndex: number };
 
 /** Lists the units whose people the rows name. */
 export function listEmployerIds(rows: readonly ListRow[], units: ListUnits): string[] {
@@ -41,6 +46,7 @@ export function checkListRows(
   findDossier?: DossierFinder,
 ) {
   const listed: (Listed & Partial<Pick<Nomination, "dossierVersion" | "id">>)[] = [];
+  const origins: LineOrigin[] = [];
   const problems: ListProblem[] = [];
 
   const read = markTitles(rows).map((row) => ({ row, nominee: readNominee(row, units) }));
@@ -48,7 +54,7 @@ export function checkListRows(
   const identities = identifyListed(nominees, known).values();
   const storedNames = new Set(known.map(({ name }) => normalisePersonName(name)));
 
-  for (const { row, nominee } of read) {
+  for (const [rowIndex, { row, nominee }] of read.entries()) {
     const merit = normaliseMerit(row.merit);
     const identity = "kind" in nominee ? identities.next().value : undefined;
     const found: ColumnProblem[] = [
@@ -71,11 +77,12 @@ export function checkListRows(
     const taken = dossier && { id: dossier.id, dossierVersion: dossier.dossierVersion };
     const details = { ...(merit !== "" && { merit }), ...(isOutsider && { isOutsider }) };
     listed.push({ award: units.award ?? "COMMENDATION", nominee: identity.nominee, ...details, ...taken });
+    origins.push({ rowIndex, knownAnswer: identity.knownAnswer, hasLoneMark: identity.hasLoneMark });
     if (dossier?.isReady === false)
       problems.push({ ...locateProblem(row, ["name", "open-dossier"]), href: routes.nomination(dossier.id) });
   }
 
-  return { listed, problems };
+  return { listed, origins, problems };
 }
 
 export const locateProblem = (row: ListRow, [column, problem]: ColumnProblem): ListProblem => ({

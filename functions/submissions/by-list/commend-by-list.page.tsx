@@ -65,9 +65,9 @@ export function CommendByListPage(props: CommendByListProps) {
   ];
   const invalidCells = [
     ...refusal.cells,
-    ...problems.map(({ choices = [], reason = "", ...cell }) => {
-      const answers = choices.map((choice) => `(${choice})`).join(", ");
-      return { ...cell, right: `${reason} ${messages.problems[cell.problem]} ${answers}`.trim() };
+    ...problems.map(({ choices = [], reason = "", answers, ...cell }) => {
+      const offered = answers ?? choices.map((choice) => `(${choice})`).join(", ");
+      return { ...cell, right: `${reason} ${messages.problems[cell.problem]} ${offered}`.trim() };
     }),
   ];
   // The table of errors has its own notice.
@@ -93,6 +93,11 @@ export function CommendByListPage(props: CommendByListProps) {
           <UnitQuestionField
             question={question}
             describeRow={(row) => `${row.at("name")}: ${row.name}`}
+            explainChoice={(id) =>
+              question.mergers
+                .filter(({ successor }) => successor.id === id)
+                .map(({ ended }) => messages.merged(ended.name))
+            }
             otherAnswers={question.outsiders.map(({ value, label }) => ({
               value,
               label: messages.outsiders[label],

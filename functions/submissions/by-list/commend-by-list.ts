@@ -1,7 +1,6 @@
 import { normaliseMerit } from "#functions/nominations/achievement-report/merit.rules.ts";
 import { listOwnSubmissions } from "#functions/nominations/dispatch/own-submissions.ts";
-import { describeRepeat, repeatMessages } from "#functions/nominations/repeats/repeats.messages.ts";
-import type { Verdict } from "#functions/nominations/repeats/repeats.rules.ts";
+import { loadLineages } from "#functions/nominations/eligibility/load-lineages.ts";
 import { field } from "#functions/platform/forms/field.rules.ts";
 import { defineForm, withErrors } from "#functions/platform/forms/form.rules.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
@@ -11,14 +10,12 @@ import type { Deps } from "#functions/ports/deps.ts";
 import { type AwardCode, isAwardCode } from "#schemas/catalogue/awards.ts";
 import { maxMeritChars } from "#schemas/nominations/merit.ts";
 import { type Language, type LocalDate, Slug } from "#schemas/primitives.ts";
-import { routes } from "#schemas/routes/routes.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import { nameCharacters } from "#schemas/values/printable.ts";
 import { createUnitFinder } from "../awardee-rows/find-units.rules.ts";
-import type { QuestionContext } from "../awardee-rows/unit-questions.rules.ts";
 import { getDefaultAddressee } from "../draw/addressee.rules.ts";
 import { drawAndStore, type DrawDeps } from "../draw/draw-and-store.ts";
-import { type JudgeDeps, judgeLines } from "../judge-paper.ts";
+import type { JudgeDeps } from "../judge-paper.ts";
 import { getSubmissionKind } from "../paper-entries.rules.ts";
 import { suggestPrizes } from "../prize-fields.rules.ts";
 import { type SenderRequest } from "../sender.ts";
@@ -31,16 +28,13 @@ import {
   suggestIssuerCode,
 } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
-import { checkListRows, listEmployerIds, type ListProblem, locateProblem } from "./check-list.rules.ts";
 import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
 import { commendationMessages, getListMessages, listSheetText } from "./commendation.messages.ts";
+import { judgeList } from "./judge-list.ts";
 import { applyRemarkAnswers, listRemarkChoices } from "./list-choices.rules.ts";
-import { createDossierFinder } from "./list-dossiers.rules.ts";
 import { findExcess, formatListLines, parseFootnotes, parseListLines } from "./list-lines.rules.ts";
-import { isToldApart } from "./list-namesakes.rules.ts";
-import { answerListQuestions, askAboutUnits } from "./list-questions.rules.ts";
-import { buildListTemplate, type ListRow, type SheetList } from "./list-sheet.rules.ts";
-import { loadKnownPeople } from "./load-known-people.ts";
+import { answerListQuestions, askAboutUnits, createMergerFinder, type ListContext } from "./list-questions.rules.ts";
+import { buildListTemplate, type SheetList } from "./list-sheet.rules.ts";
 import { readListFile } from "./read-list-file.ts";
 
 type ListDeps = DrawDeps & JudgeDeps & Pick<Deps, "makeWorkbook" | "nominations" | "readTable">;
@@ -105,28 +99,12 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   const sizeError = file.outcome === "read" ? undefined : describeExcess(typed, language, award);
   if (sizeError !== undefined) return show({ linesError: sizeError });
 
-  const units = await deps.registry.listOrganisations(alliance.province, today);
-  const context = {
-    alliance,
-    award,
-    units,
-    findUnits: createUnitFinder(alliance, units),
-    answers: request.form,
-    sha256: deps.hasher,
-  };
+  const context = await loadListContext(deps, request, own, today);
   const { rows, lines } =
     file.outcome === "read" ? answerSheet(file, context, language) : answerLines(typed, context, language);
   if (rows.length === 0) return show({ linesError: messages.noList });
 
-  const { known, dossiers } = await loadKnownPeople(deps, season, listEmployerIds(rows, context), existing);
-  const findDossier = kind === "decision" ? createDossierFinder(dossiers, units) : undefined;
-  const { listed, problems } = checkListRows(rows, context, known, findDossier);
-  // Without problems, every row is listed.
-  if (kind === "proposal" && problems.length === 0) {
-    const asking = listed.map((line, index) => ({ ...line, isToldApart: isToldApart(rows[index]?.name ?? "")(line) }));
-    const { verdicts } = await judgeLines(deps, season, asking, existing);
-    problems.push(...rows.flatMap((row, index) => explainRefusal(row, verdicts[index], language)));
-  }
+  const { listed, problems } = await judgeList(deps, rows, own, context, language);
   const remarkChoices = listRemarkChoices(lines, deps.hasher);
   if (problems.length > 0 || remarkChoices.length > 0) {
     const questions = askAboutUnits(rows, context);
@@ -158,15 +136,23 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
     : show({ lines, linesError: unprintableText(nameCharacters(result.characters), result.text) });
 }
 
-function explainRefusal(row: ListRow, verdict: Verdict | undefined, language: Language): ListProblem[] {
-  const { repeat, bloc } = verdict?.isRefused ? verdict : {};
-  if (bloc !== undefined)
-    return [{ ...locateProblem(row, ["name", "bloc-decides"]), reason: repeatMessages[language].bloc(bloc) }];
-  if (!repeat) return [];
-
-  const problem = locateProblem(row, ["name", repeat.isCertain ? "proposed-before" : "same-name"]);
-  const link = repeat.source.kind === "dossier" && { href: routes.nomination(repeat.source.id) };
-  return [{ ...problem, ...link, reason: describeRepeat(repeat, language) }];
+async function loadListContext(
+  deps: ListDeps,
+  { form }: SenderRequest,
+  { alliance, award }: OwnSeason,
+  today: LocalDate,
+) {
+  const units = await deps.registry.listOrganisations(alliance.province, today);
+  const ended = await loadLineages(deps, [...new Set(units.flatMap(({ predecessors }) => predecessors))]);
+  return {
+    alliance,
+    award,
+    units,
+    findUnits: createUnitFinder(alliance, units),
+    findMergers: createMergerFinder(alliance, units, ended),
+    answers: form,
+    sha256: deps.hasher,
+  };
 }
 
 function describeExcess(typed: string, language: Language, award: AwardCode): string | undefined {
@@ -177,13 +163,13 @@ function describeExcess(typed: string, language: Language, award: AwardCode): st
 }
 
 /** A browser forgets the chosen file, so its rows come back as lines. */
-function answerSheet(sheet: SheetList, context: QuestionContext, language: Language) {
+function answerSheet(sheet: SheetList, context: ListContext, language: Language) {
   const rows = answerListQuestions(sheet.rows, context, commendationMessages[language].line);
   return { rows, lines: formatListLines(rows, context.findUnits, sheet.footnotes) };
 }
 
 /** Writes the form's answers into the lines, so that they are not asked for again. */
-function answerLines(typed: string, context: QuestionContext, language: Language) {
+function answerLines(typed: string, context: ListContext, language: Language) {
   const { findUnits, answers, sha256 } = context;
   const nameLine = commendationMessages[language].line;
   const answered = applyRemarkAnswers(typed, answers, sha256);

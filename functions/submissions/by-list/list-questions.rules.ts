@@ -1,4 +1,7 @@
 import type { NomineeKind } from "#schemas/catalogue/awards.ts";
+import type { Organisation } from "#schemas/registry/registry.ts";
+import { organisationLineage } from "#schemas/rules/award-history.rules.ts";
+import { createUnitFinder } from "../awardee-rows/find-units.rules.ts";
 import {
   listUnitQuestions,
   mapAnsweredRows,
@@ -12,15 +15,48 @@ import type { ListRow } from "./list-sheet.rules.ts";
 
 type OutsiderAnswer = { readonly value: NomineeKind; readonly label: NomineeKind | "both" };
 
-/** A list's question can also be answered with "outside the registry". */
-export type ListQuestion = UnitQuestion<ListRow> & { readonly outsiders: readonly OutsiderAnswer[] };
+/** A unit that has ended, and the active one that took it over. */
+export type Merger = { readonly ended: Organisation; readonly successor: Organisation };
 
-export function askAboutUnits(rows: readonly ListRow[], context: QuestionContext): ListQuestion[] {
+export type ListContext = QuestionContext & { readonly findMergers?: (name: string) => readonly Merger[] };
+
+/** A list's question can also be answered with "outside the registry", unless its name is that of a merged unit. */
+export type ListQuestion = UnitQuestion<ListRow> & {
+  readonly outsiders: readonly OutsiderAnswer[];
+  readonly mergers: readonly Merger[];
+};
+
+/** Finds the mergers of the units that bore a name. `known` holds the predecessors of the active `units`. */
+export function createMergerFinder(
+  alliance: Organisation,
+  units: readonly Organisation[],
+  known: ReadonlyMap<string, Organisation>,
+): (name: string) => Merger[] {
+  const mergers = units.flatMap((successor) =>
+    successor.predecessors.flatMap((id) => organisationLineage(id, known)).map((ended) => ({ ended, successor })),
+  );
+  const findEnded = createUnitFinder(
+    alliance,
+    mergers.map(({ ended }) => ended),
+  );
+  return (name) => mergers.filter(({ ended }) => findEnded(name).some(({ id }) => id === ended.id));
+}
+
+export function askAboutUnits(rows: readonly ListRow[], context: ListContext): ListQuestion[] {
   const insiders = rows.filter((row) => readOutsiderKind(row.unit) === undefined && !findDittoColumn(row));
-  return listUnitQuestions(insiders, context).map((question) => ({
-    ...question,
-    outsiders: listOutsiderAnswers(question.asked.map(({ row }) => findPlainKind(row))),
-  }));
+  return listUnitQuestions(insiders, context).map((question) => {
+    const isUnknown = context.findUnits(question.name).length === 0;
+    const mergers = isUnknown ? (context.findMergers?.(question.name) ?? []) : [];
+    // As an outsider, its nominee would lose the unit's awards and sent papers.
+    if (mergers.length > 0)
+      return { ...question, choices: [...new Set(mergers.map(({ successor }) => successor))], outsiders: [], mergers };
+
+    return {
+      ...question,
+      outsiders: listOutsiderAnswers(question.asked.map(({ row }) => findPlainKind(row))),
+      mergers,
+    };
+  });
 }
 
 /** A company and its director share one question, and each keeps its own kind. */
@@ -37,7 +73,7 @@ function listOutsiderAnswers(kinds: readonly (NomineeKind | undefined)[]): Outsi
  */
 export function answerListQuestions(
   rows: readonly ListRow[],
-  context: QuestionContext,
+  context: ListContext,
   nameLine: (number: number) => string,
 ): readonly ListRow[] {
   const questions = askAboutUnits(rows, context);

@@ -7,8 +7,13 @@ import type { ListedNomination, Nomination } from "#schemas/nominations/nominati
 import type { Season } from "#schemas/registry/registry.ts";
 import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { findPresentMark } from "#schemas/rules/former-names.rules.ts";
+import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
-import type { KnownPerson } from "./list-namesakes.rules.ts";
+import { parseListLines } from "./list-lines.rules.ts";
+import { type KnownPerson, toPersonKey, withoutAnother, withoutAnswer } from "./list-namesakes.rules.ts";
+import { type ListUnits, readNominee } from "./list-nominee.rules.ts";
+import type { ListRow } from "./list-sheet.rules.ts";
+import { loadListText } from "./load-list-text.ts";
 
 /**
  * Loads the people of some units whom a list may mean: those with an award, a nomination in the season, or an entry in
@@ -39,6 +44,43 @@ export async function loadKnownPeople(
   const dossiers = [...nominations.flat(), ...queued].filter(isOpenCommendation);
   const applicants = dossiers.map(({ nominee }) => ({ ...nominee, hasDossier: true }));
   return { known: [...awarded, ...[...named, ...applicants].filter(({ kind }) => kind === "individual")], dossiers };
+}
+
+/**
+ * Loads the posts under which sent lists named the people whom a row calls another person. An entry has no post, so a
+ * sheet that is sent again with its old answers would otherwise part each of them from herself.
+ */
+export async function loadListedPosts(
+  deps: Pick<Deps, "files">,
+  rows: readonly ListRow[],
+  units: ListUnits,
+  papers: readonly ProvinceSubmission[],
+): Promise<KnownPerson[]> {
+  const readPeople = (some: readonly ListRow[]) =>
+    some
+      .map((row) => readNominee(row, units))
+      .flatMap((one) => ("kind" in one && one.kind === "individual" ? { ...one, name: withoutAnswer(one.name) } : []));
+  const keys = new Set(readPeople(rows.filter(({ name }) => withoutAnother(name) !== name)).map(toPersonKey));
+  const listAlike = ({ entries }: ProvinceSubmission) =>
+    entries.flatMap(({ name, nominee }) =>
+      nominee && keys.has(toPersonKey({ ...nominee, name })) ? { ...nominee, name } : [],
+    );
+
+  const lists = papers.filter(
+    (paper) => keys.size > 0 && paper.issue && paper.listSource && listAlike(paper).length > 0,
+  );
+  const found = await mapInBatches(lists, async (paper) => {
+    const alike = Map.groupBy(listAlike(paper), toPersonKey);
+    const lines = parseListLines(await loadListText(deps, paper), units.findUnits, String);
+    // A marked person is known by her mark.
+    return readPeople(lines).filter((person) => {
+      const marks = alike.get(toPersonKey(person))?.map(({ namesake }) => namesake) ?? [];
+      return (
+        marks.includes(undefined) && !marks.some((mark) => mark !== undefined && isSamePosition(mark, person.position))
+      );
+    });
+  });
+  return found.flat();
 }
 
 const isOpenCommendation = ({ award, state, provinceSubmission }: ListedNomination): boolean =>

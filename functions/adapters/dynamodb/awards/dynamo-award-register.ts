@@ -46,7 +46,7 @@ export const dynamoAwardRegister = (table: WorkTable): AwardRegister => ({
     );
     return sum((await Promise.all(counts)).map(({ matched }) => matched));
   },
-  searchByName: async (name, provinces) => {
+  searchByName: async (name, provinces, cursor) => {
     const prefixes = provinces?.map(toProvincePrefix);
     if (prefixes?.length === 0) return { items: [] };
     const page = await table.queryLagging(KeyedRow, {
@@ -54,6 +54,7 @@ export const dynamoAwardRegister = (table: WorkTable): AwardRegister => ({
       partition: indexPartitions.dueOfAwardee(name),
       where: prefixes && [{ attribute: "holderSK", anyOf: prefixes }],
       newestFirst: true,
+      cursor,
       limit: prefixes ? maxFilteredNameRows : maxNameMatches,
       projection: listAttributes(),
     });
