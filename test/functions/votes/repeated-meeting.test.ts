@@ -6,9 +6,11 @@ import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/m
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
 import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
+import { loadSeriousConcerns } from "#functions/votes/session/view/load-serious-concerns.ts";
 import { showSession } from "#functions/votes/session/view/show-session.handler.ts";
 import { selectOutdatedNews } from "#functions/work/digest/outdated-news.ts";
 import { localConfig } from "#infra/local/host/local-config.ts";
+import type { Concern } from "#schemas/nominations/concern.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { deskSeat, signingSeat } from "#schemas/work/obligation.ts";
@@ -82,6 +84,14 @@ it("invites a deputy to read ahead, with the agenda", () => {
   const { subject, text } = findDeputyInvitation();
   expect(subject).toContain("Mời đọc hồ sơ, bỏ phiếu thay ngày 25/10/2022");
   expect(text).toMatch(/ngay\stừ\sbây\sgiờ.+1\. Khai mạc.+2\. Bỏ phiếu/su);
+});
+
+it("marks on the early list whom the ballot will ask about separately", async () => {
+  const session = await deps.loadSession(1);
+  const concerns: Concern[][] = [[{ kind: "office", count: 1 }], [{ kind: "no-submission" }]];
+  const candidates = session.candidates.map((one, index) => ({ ...one, concerns: concerns[index] }));
+  const listed = await loadSeriousConcerns(deps, { ...session, candidates });
+  expect([...listed]).toEqual([[anId("n", 1), concerns[0]]]);
 });
 
 it("advises the desk to extend a meeting that overruns, and links the form", async () => {
