@@ -23,6 +23,7 @@ it.each<[string, Partial<Session>, string | undefined, boolean]>([
   ["yesterday's meeting", { opensAt: at("08:00", 24), closesAt: at("11:30", 24) }, "2022-10-25", false],
   ["a cancelled vote", { state: "cancelled" }, "2022-10-25", false],
   ["a vote that is still open", { state: "open" }, "2022-10-25", false],
+  ["a vote that decided another nominee", { listedIds: [anId("n", 1), anId("n", 2)] }, "2022-10-25", true],
   ["a vote on other nominees", { listedIds: [anId("n", 2)] }, "2022-10-25", false],
   ["a cluster's vote", { body: "cluster" }, "2022-10-25", false],
 ])("decides whether 30 minutes are enough after %s", (_vote, overrides, councilMeets, isShort) => {
@@ -49,4 +50,8 @@ it.each([
 ])("compares the table's numbers after %s", (_change, repeat, expected) => {
   const earlier = aList([1, 2, 3]);
   expect(findRenumbering(earlier, repeat)).toEqual(expected && { earlierTitle: earlier.title, ...expected });
+});
+
+it("compares nothing with a list from before data format 23, which had no shared numbers", () => {
+  expect(findRenumbering(aList([1, 2], { printedPost: undefined }), aList([2]))).toBeUndefined();
 });
