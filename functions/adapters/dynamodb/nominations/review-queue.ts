@@ -9,7 +9,7 @@ import { indexPartitions } from "../index-partitions.ts";
 import { keys } from "../keys.ts";
 import type { WorkTable } from "../work-table.ts";
 
-const reviewPartition = ({ role, organisationId }: Seat, allianceId: string): string =>
+export const reviewPartition = ({ role, organisationId }: Seat, allianceId: string): string =>
   `REVIEWS#${role}@${organisationId}#${allianceId}`;
 
 /**

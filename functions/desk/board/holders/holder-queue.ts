@@ -1,45 +1,92 @@
 import type { Deps } from "#functions/ports/deps.ts";
+import type { ScannedPage } from "#functions/ports/nominations/queue-scan.ts";
 import type { Page } from "#functions/ports/paging.ts";
 import { type HeldCount, returnedHolder } from "#functions/work/stalls/held-counts.rules.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
+import type { OpenCount } from "#schemas/nominations/stage.ts";
 import type { Seat } from "#schemas/registry/registry.ts";
-import { awaitsReview } from "#schemas/rules/open-counts.rules.ts";
+import { sumCounts } from "#schemas/rules/open-counts.rules.ts";
 import { isInScope, type OpenScope } from "#schemas/rules/provincial.rules.ts";
-import { signingSeat } from "#schemas/work/obligation.ts";
 import { isPastStoredDue } from "../desk-filter.rules.ts";
 import { findMostUrgent } from "./holder-rows.rules.ts";
+import {
+  formatPosition,
+  mayBeCounted,
+  parsePosition,
+  planScan,
+  type QueuePosition,
+  queuePageSize,
+} from "./queue-scan.rules.ts";
 
 type QueueDeps = Pick<Deps, "clock" | "nominations">;
-
-type QueuePosition = { readonly cursor: string | undefined; readonly scope: OpenScope };
-
-const pageSize = 50;
 
 /** How many open nominations one page of a province's returned ones is picked from. */
 const returnedScanSize = 600;
 
-/**
- * Loads one page of the queue that has the most urgent of a holder's counters. The queue may also have nominations of
- * other holders, which the caller leaves out.
- */
+type OpenedRow = {
+  /** The holder's counters that match the filter. */
+  readonly shown: readonly HeldCount[];
+  /** The counters of every holder, also outside the board's scope. */
+  readonly all: readonly OpenCount[];
+  readonly scope: OpenScope;
+  readonly isShown: (nomination: Nomination) => boolean;
+};
+
+/** Loads one page of a holder's shown nominations, from the queue that has the most urgent of them. */
 export async function loadQueuePage(
-  { nominations }: QueueDeps,
-  shown: readonly HeldCount[],
-  { cursor, scope, isOneProvince }: QueuePosition & { readonly isOneProvince: boolean },
+  deps: QueueDeps,
+  row: OpenedRow,
+  after: string | undefined,
 ): Promise<Page<Nomination>> {
-  const first = findMostUrgent(shown);
-  if (first?.holder === returnedHolder) return listReturned(nominations, { cursor, scope });
-  if (!first?.seat) return { items: [] };
-  if (first.awaited === "decision") return nominations.listByHolder(signingSeat, cursor);
-  return isOneProvince && awaitsReview(first)
-    ? nominations.listReviewsOfAlliance(first.seat, first.allianceId, { limit: pageSize, cursor })
-    : nominations.listByHolder(first.seat, cursor, !awaitsReview(first));
+  const first = findMostUrgent(row.shown);
+  if (!first || (!first.seat && first.holder !== returnedHolder)) return { items: [] };
+
+  const position = parsePosition(after);
+  const { total, isFull, ...page } = await readRow(deps, row, first, position);
+  const items = page.items.filter(row.isShown);
+
+  // The counters tell that the rest of the queue has no further match.
+  const shownBefore = position.shownBefore + items.length;
+  if (page.next === undefined || (!isFull && shownBefore >= total)) return { items };
+  return { items, next: formatPosition({ shownBefore, cursor: page.next }) };
+}
+
+/** `total` counts the shown nominations on all pages. */
+async function readRow(
+  { nominations }: QueueDeps,
+  { shown, all, scope }: OpenedRow,
+  first: HeldCount,
+  { cursor }: QueuePosition,
+): Promise<ScannedPage & { readonly total: number }> {
+  const blockedIds = shown.flatMap(({ blockedId }) => blockedId ?? []);
+  if (blockedIds.length === shown.length)
+    return { ...(await loadByIds(nominations, blockedIds, cursor)), total: blockedIds.length };
+
+  if (first.holder === returnedHolder && scope !== "national")
+    return { ...(await listReturned(nominations, { cursor, scope })), isFull: false, total: sumCounts(shown) };
+
+  const { queue, wanted, scanSize } = planScan(first, shown, all);
+  const scan = { cursor, scanSize, limit: queuePageSize };
+  const page = await nominations.scanQueue(queue, { ...scan, isWanted: (one) => mayBeCounted(one, wanted) });
+  return { ...page, total: sumCounts(wanted) };
+}
+
+/** A frozen or duplicated nomination has a counter of its own, which names it. */
+async function loadByIds(
+  nominations: QueueDeps["nominations"],
+  ids: readonly string[],
+  afterId = "",
+): Promise<ScannedPage> {
+  const rest = ids.filter((id) => id > afterId).toSorted();
+  const next = rest.length > queuePageSize ? rest[queuePageSize - 1] : undefined;
+  const items = await nominations.findMany(rest.slice(0, queuePageSize));
+  return { items, isFull: next !== undefined, ...(next !== undefined && { next }) };
 }
 
 /** A province's own returned dossiers have no queue, so they are picked from its open nominations. */
 async function listReturned(
   nominations: QueueDeps["nominations"],
-  { cursor, scope }: QueuePosition,
+  { cursor, scope }: { readonly cursor: string | undefined; readonly scope: OpenScope },
 ): Promise<Page<Nomination>> {
   if (scope === "national") return nominations.listReturned(cursor);
 
