@@ -5,6 +5,9 @@ export const bulkActionMessages = defineMessages({
   vi: {
     title: (count: number) => `Xử lý ${count} hồ sơ cùng lúc`,
     lead: "Xem mỗi nơi sẽ nhận gì, rồi chọn một việc. Chưa có gì được gửi.",
+    more: "Còn hồ sơ khác chưa có ở đây",
+    moreNext: (count: number) =>
+      `Mỗi lần xử lý được tối đa ${count} hồ sơ. Xong lần này, hãy quay lại danh sách để làm tiếp.`,
     caption: "Các hồ sơ đã chọn, theo nơi đang giữ",
     columns: { holder: "Nơi đang giữ", nominees: "Hồ sơ", gets: "Nếu nhắc" },
     gets: (count: number, people: string): string => {
@@ -32,6 +35,8 @@ export const bulkActionMessages = defineMessages({
   en: {
     title: (count) => `Help ${withCount(count, "nomination")} at once`,
     lead: "Review what each person will receive, then choose one action. Nothing has been sent yet.",
+    more: "More nominations wait than are listed here",
+    moreNext: (count) => `One action takes at most ${count}. Afterwards, go back to the list for the rest.`,
     caption: "Selected nominations, by holder",
     columns: { holder: "Now with", nominees: "Nominations", gets: "If reminded" },
     gets: (count, people) => {

@@ -20,12 +20,13 @@ import {
   canApplyBulkAction,
   type BulkAction,
   bulkActions,
+  maxBulkSelection,
 } from "./bulk-action.rules.ts";
 import type { reassignForm, SeatChoice } from "./reassign.rules.ts";
 
 type Props = {
   readonly chosen: readonly SelectedNomination[];
-
+  readonly hasMore: boolean;
   /** Seats that can take all the selected reviews; undefined until reassignment is chosen. */
   readonly choices: readonly SeatChoice[] | undefined;
   readonly formInput: { readonly act: BulkAction | undefined };
@@ -37,7 +38,7 @@ type Props = {
 export function BulkActionPage(props: Props) {
   const pageContext = usePageContext();
   const { language } = pageContext;
-  const { chosen, formInput, form, isActMissing = false } = props;
+  const { chosen, hasMore, formInput, form, isActMissing = false } = props;
   const messages = bulkActionMessages[language];
   const errors = isActMissing ? [{ field: "act", message: messages.errors.act }] : form.errors;
   const options = listActionOptions(props, language);
@@ -47,6 +48,11 @@ export function BulkActionPage(props: Props) {
     <Layout title={messages.title(chosen.length)} width="board">
       <ErrorSummary errors={errors} />
       <PageHead title={messages.title(chosen.length)} lead={messages.lead} />
+      {hasMore && (
+        <Notice kind="info" title={messages.more}>
+          <p>{messages.moreNext(maxBulkSelection)}</p>
+        </Notice>
+      )}
       <HoldersTable {...props} />
       {options.length === 0 ? (
         <Notice kind="info" title={messages.idle}>
@@ -58,7 +64,7 @@ export function BulkActionPage(props: Props) {
         <ConfirmStep
           action={routes.deskBulkAction()}
           submitLabel={messages.go}
-          values={{ n: chosen.map(selectionValue) }}
+          values={{ n: chosen.map(selectionValue), ...(hasMore && { more: "yes" }) }}
           back={back}
         >
           <RadioGroup

@@ -14,9 +14,11 @@ export const parseBulkAction = (text: string | null): BulkAction | undefined => 
 /** Maximum number of nominations in one bulk action: one page of a holder's queue. */
 export const maxBulkSelection = 50;
 
-export function bulkUrl(rows: readonly DeskRow[]): string {
+/** `hasMore` says that the list of these rows continues. */
+export function bulkUrl(rows: readonly DeskRow[], hasMore = false): string {
   const ids = rows.slice(0, maxBulkSelection).map(({ nomination }) => `n=${nomination.id}`);
-  return `${routes.deskBulkAction()}?${ids.join("&")}`;
+  const more = hasMore || rows.length > maxBulkSelection ? ["more=yes"] : [];
+  return `${routes.deskBulkAction()}?${[...ids, ...more].join("&")}`;
 }
 
 /** A nomination selected for a bulk action, with its current stage and recorded stall. */

@@ -33,7 +33,7 @@ function parseHolder(key: string): Seat | undefined {
   return seat.data;
 }
 
-/** Lists the first reviews of a holder that one bulk action can reassign. */
+/** Lists the first reviews of a holder that can be reassigned: one more than a bulk action takes, if more wait. */
 export async function listReassignableIds(
   deps: RemindDeps,
   { holder, scope }: HolderOnBoard,
@@ -44,7 +44,7 @@ export async function listReassignableIds(
     scope,
     isOverdueOnly,
     isWanted: canReassignStage,
-    limit: maxBulkSelection,
+    limit: maxBulkSelection + 1,
   };
   return (await loadHeldNominations(deps, query)).map(({ id }) => id);
 }

@@ -5,10 +5,12 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { PersonRole } from "#schemas/registry/registry.ts";
 import { awaitsReview, selectReviewCounts, sumCounts, toOpenCount } from "#schemas/rules/open-counts.rules.ts";
 import { compareNominees } from "#schemas/values/name-order.ts";
+import { isHandOver } from "#schemas/values/wait.ts";
 import { loadConcerns } from "../../concerns/load-concerns.ts";
 import { sharedDocumentSlots, submittedListId } from "../../people-list/people-list.rules.ts";
 import { loadReviewingSeats } from "../../stages/pending-work.ts";
-import type { ListReviewContent } from "../review-content.rules.ts";
+import type { PendingStage } from "../../stages/waiting.rules.ts";
+import { findMoveReason, type ListReviewContent } from "../review-content.rules.ts";
 import { isHeldBy, loadListForReviewer } from "./load-list-for-reviewer.ts";
 import { buildQueueRows, findSeparateReason, parseTablePath } from "./review-queue.rules.ts";
 
@@ -113,10 +115,21 @@ export async function loadReviewTable(
     }),
     total: pending.length + (isWhole ? 0 : Math.max(0, scope.total - held.length)),
     recusedCount: unanswered.length - pending.length,
+    movedBecause: await loadLatestMoveReason(deps, pending),
     next,
     unitNames: new Map(units.map(({ id, name }) => [id, name])),
     documents,
   };
+}
+
+/** Dossiers that are moved together share their reason, so one history is read. */
+async function loadLatestMoveReason({ nominations }: TableDeps, reviews: readonly PendingStage[]) {
+  const moves = reviews.flatMap((review) => {
+    const move = review.nomination.wait?.extensions?.findLast(isHandOver);
+    return move && move.at >= review.stage.openedAt ? [{ ...review, at: move.at }] : [];
+  });
+  const [latest] = moves.toSorted((a, b) => b.at.localeCompare(a.at));
+  return latest && findMoveReason(await nominations.listEvents(latest.nomination.id), latest.stage);
 }
 
 async function loadSharedDocuments(
