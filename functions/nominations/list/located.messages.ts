@@ -7,6 +7,9 @@ export const locatedMessages = defineMessages({
     none: "Đơn vị không có hồ sơ nào.",
     older: "Xem các hồ sơ cũ hơn",
     draft: "Chưa nộp",
+    pressed: "Đã bấm nộp, đang chờ kiểm tra tệp",
+    pressedAt: (time: string) =>
+      `Hạn nộp được xét theo giờ bấm: ${time}. Tệp kiểm tra xong mà đạt thì hệ thống tự nộp.`,
     returned: "Chờ bổ sung",
     edited: (day: string) => `Sửa lần cuối ${day}`,
     since: (day: string) => `từ ${day}`,
@@ -22,6 +25,8 @@ export const locatedMessages = defineMessages({
     none: "The unit has no dossiers.",
     older: "See older dossiers",
     draft: "Not submitted yet",
+    pressed: "Submit was pressed; its files are being checked",
+    pressedAt: (time) => `The time of the press counts: ${time}. If its files pass, it is submitted automatically.`,
     returned: "Returned",
     edited: (day) => `Last edited ${day}`,
     since: (day) => `since ${day}`,

@@ -6,6 +6,7 @@ import { Marks, markShapes } from "#functions/platform/components/marks.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { countMarks, scaleRuns } from "#functions/platform/pure/marks.ts";
 import { formatShortDate } from "#schemas/values/dates.ts";
+import { sum } from "#schemas/values/sum.ts";
 import { seasonMessages } from "./season.messages.ts";
 import type { PlaceTally, SeasonPicture, SeasonTally, Tally } from "./season.rules.ts";
 import { listSilentNames } from "./silent-provinces.rules.ts";
@@ -122,7 +123,7 @@ export function ProvinceTable({ places, total }: SeasonPicture) {
           ...tallyKeys.map((key) => ({ key, title: states[key], numeric: true })),
         ]}
         rows={places.map((place) => ({ ...place, name: place.province ?? provinces.national }))}
-        total={{ ...total, name: provinces.sum }}
+        total={{ ...total, late: sum(places.map(({ late }) => late)), name: provinces.sum }}
       />
       <p class="facts">{note}</p>
     </>

@@ -14,10 +14,11 @@ export function ProvincesToCall({ provinces, hasMoreDrafts }: SilentProvinces) {
       <Fold title={messages.toCall} result={messages.without(provinces.length)}>
         {hasMoreDrafts && <p class="hint">{messages.draftsCut}</p>}
         <NameList>
-          {provinces.map(({ province, reviewers, draftCount }) => (
+          {provinces.map(({ province, reviewers, draftCount, pressedCount }) => (
             <NameRow
               name={province}
               facts={[
+                pressedCount > 0 && messages.pressed(pressedCount),
                 draftCount > 0 && messages.drafts(draftCount, hasMoreDrafts),
                 reviewers.length === 0 && messages.noReviewer,
                 ...reviewers.map((person) => <Reviewer {...person} />),

@@ -1,7 +1,9 @@
+import { locatedMessages } from "#functions/nominations/list/located.messages.ts";
 import { DataTable } from "#functions/platform/components/data-table.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { shortAwardName } from "#schemas/catalogue/awards.ts";
 import type { ListedNomination } from "#schemas/nominations/nomination.ts";
+import { isWaiting } from "#schemas/nominations/submit-attempt.ts";
 import type { Person } from "#schemas/registry/registry.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { labelNominee } from "#schemas/rules/registry/namesakes.rules.ts";
@@ -25,8 +27,13 @@ export function OfficeDraftList({ drafts, writers }: OfficeDrafts) {
           title: messages[key],
           labelled: key === "writer",
         }))}
-        rows={drafts.map(({ id, nominee, award, writing }) => ({
-          nominee: <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>,
+        rows={drafts.map(({ id, nominee, award, writing, press }) => ({
+          nominee: (
+            <>
+              <a href={routes.nomination(id)}>{labelNominee(nominee)}</a>
+              {isWaiting(press) && <span class="facts"> {locatedMessages[language].pressed}</span>}
+            </>
+          ),
           award: shortAwardName(award)[language],
           writer: writers.find((person) => person.id === writing?.personId)?.name ?? "",
         }))}
