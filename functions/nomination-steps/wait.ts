@@ -10,7 +10,8 @@ import type { OpenStageInput } from "#schemas/runtime/steps.ts";
 
 /** A stage that is about to open, with the fields of the nomination that change in the same write. */
 type StagePlan = Pick<StageRecord, "kind" | "holder" | "due" | "recused"> &
-  Pick<Nomination, "clusterId" | "noted" | "published" | "wait">;
+  Pick<Nomination, "clusterId" | "noted" | "published" | "wait"> &
+  Pick<Opening, "season">;
 
 /** If `parked` is false, the stage was already answered, and the workflow continues instead of waiting. */
 type ParkResult =
@@ -63,11 +64,12 @@ async function saveNewStage(
   { current, visit, taskToken }: OpenStageInput,
   plan: StagePlan & { readonly name: StageName },
 ): Promise<ParkResult> {
-  const { name, kind, holder, due, recused = [], clusterId, noted, published, wait } = plan;
+  const { name, kind, holder, due, recused = [], clusterId, noted, published, wait, season } = plan;
   const move: Opening = {
     name: kind === "revision" ? "open-revision" : "open-stage",
     current,
     wait,
+    season,
     stage: { stage: name, visit, kind, holder, due, taskToken, ...(recused.length > 0 && { recused }) },
   };
   const edited = {

@@ -11,7 +11,7 @@ export type Queue =
       readonly seasonId: string;
       readonly stage: StageName;
       readonly clusterId?: string | undefined;
- readonly isBlockedOnly?: boolean;
+      readonly isBlockedOnly?: boolean;
     }
   | { readonly of: "returned" };
 

@@ -32,7 +32,7 @@ export function readTraceTurn(page: HTMLElement): StatedTurn {
 
 /** Reads a row of the board's CSV. Undefined if it has none with this reference. */
 export function readDownloadTurn(csv: string, reference: string): StatedTurn | undefined {
-  const line = csv.split("\r\n").find((one) => one.endsWith(`,${reference}`));
+  const line = csv.split("\r\n").find((one) => one.includes(`,${reference},`));
   if (line === undefined) return undefined;
 
   const cells = [...line.matchAll(/(?:"((?:[^"]|"")*)"|([^,]*)),/gu)].map(

@@ -53,7 +53,7 @@ export async function downloadDesk(
   } while (cursor !== undefined && rows.length < limit);
 
   const isTruncated = cursor !== undefined || rows.length > limit;
-  const table = buildDeskSheet(rows.slice(0, limit), pageContext);
+  const table = buildDeskSheet(rows.slice(0, limit), pageContext, now);
   const notes = isTruncated ? [messages.truncated(limit)] : [];
   const name = messages.fileName(toLocalDate(now));
   if (query.get("as") === "csv") return csvReply(formatCsv(table, notes), `${name}.csv`);

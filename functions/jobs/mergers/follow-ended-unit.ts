@@ -3,9 +3,11 @@ import { buildMailsForOfficers, buildMailsForRevisers } from "#functions/nominat
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
+import { loadPressingOutlook } from "#functions/nominations/turn/load-turns.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadSuccessors } from "#functions/registry/organisations/load-successors.ts";
 import { awaitsCorrection, markUnitEnd, withUnitEnd } from "#functions/registry/organisations/mark-unit-end.ts";
+import { withCouncilNote } from "#functions/work/digest/council-notes.mails.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";
@@ -56,9 +58,10 @@ async function passToSuccessor(
   const passed = { ...withUnitEnd(before, false), ownerId: successor.id };
   const { after, event, stage: moved } = applyReassignment(passed, stage, seat, by);
 
+  const council = await loadPressingOutlook(deps, after);
   const [requests, notices] = await Promise.all([
     buildMailsForRevisers(deps, after, (context) =>
-      returnedMail({ ...context, unit: successor }, before.visit, by.reason),
+      withCouncilNote(council, (note) => returnedMail({ ...context, unit: successor, note }, before.visit, by.reason)),
     ),
     buildMailsForOfficers(deps, before, (context) => dossierPassedMail(context, successor)),
   ]);

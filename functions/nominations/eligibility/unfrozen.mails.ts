@@ -26,9 +26,10 @@ export function unfrozenOwnerMail(
   { stage }: Pick<StageRecord, "stage">,
   occasion: string,
 ): Mail {
-  const { nomination, publicUrl } = facts;
+  const { nomination, publicUrl, note } = facts;
   return buildNominationMail(facts, "unfrozen", occasion, unfrozenSubject(facts), [
     paragraph(describeNextStep(facts, stage)),
+    ...(note === undefined ? [] : [paragraph(note)]),
     nominationFactsBlock(nomination.state === "returned" ? facts : withoutDueDate(facts)),
     { kind: "button", label: "Xem hồ sơ", url: `${publicUrl}${routes.nomination(nomination.id)}` },
   ]);

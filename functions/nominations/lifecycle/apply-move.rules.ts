@@ -6,6 +6,7 @@ import type { Nomination, NominationEnding } from "#schemas/nominations/nominati
 import type { StageRecord } from "#schemas/nominations/stage.ts";
 import type { Instant } from "#schemas/primitives.ts";
 import { hasEndedWithUnit } from "#schemas/rules/ended-unit.rules.ts";
+import { findPressingOutlook } from "#schemas/rules/in-time.rules.ts";
 import { lacksPlace } from "#schemas/rules/no-place.rules.ts";
 import { mayEndAlone } from "./chosen.rules.ts";
 import { checkEdit, type Edited } from "./edit.rules.ts";
@@ -157,7 +158,7 @@ function refuse(nomination: Nomination, reason: string, at: Instant): Effect<Eve
 
 function openStage(
   nomination: Nomination,
-  { name, current, stage: planned, wait }: Opening,
+  { name, current, stage: planned, wait, season }: Opening,
   at: Instant,
 ): Effect<EventContent> {
   const { visit, holder, due } = planned;
@@ -165,7 +166,13 @@ function openStage(
   const stage = { ...planned, nominationId: nomination.id, openedAt: at, escalations: 0, version: 0 };
 
   if (name === "open-revision") {
-    return { after: { ...after, state: "returned" }, stage: { ...stage, noticeDue: due }, events: [] };
+    const returned = { ...after, state: "returned" } as const;
+    const council = findPressingOutlook({ nomination: returned, season }, at);
+    const notice = {
+      noticeDue: due,
+      ...(council && { noticeCouncil: { meets: council.meets, lastDay: council.lastDay } }),
+    };
+    return { after: returned, stage: { ...stage, ...notice }, events: [] };
   }
 
   const facts = { stage: planned.stage, organisation: holder.organisationId, due };

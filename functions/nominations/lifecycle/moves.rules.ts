@@ -2,6 +2,7 @@ import type { DossierVersion } from "#schemas/files/dossier.ts";
 import type { EventContent } from "#schemas/nominations/event.ts";
 import type { Nomination, NominationEnding, ReturnReason, StageOutcome } from "#schemas/nominations/nomination.ts";
 import type { StageRecord } from "#schemas/nominations/stage.ts";
+import type { Season } from "#schemas/registry/registry.ts";
 
 /** `moving` is not stored. It means that no stage is open, and the workflow acts next. */
 type Phase = Nomination["state"] | "moving";
@@ -47,6 +48,8 @@ export type Opening = {
   readonly stage: Pick<StageRecord, "due" | "holder" | "kind" | "recused" | "stage" | "taskToken" | "visit">;
   /** What the new wait starts with. */
   readonly wait?: Nomination["wait"];
+  /** For a revision, whose notice may name the council's day. */
+  readonly season?: Season | undefined;
 };
 
 export type Submitting = {

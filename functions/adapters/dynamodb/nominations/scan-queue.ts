@@ -43,7 +43,7 @@ function locateQueue(queue: Queue): IndexQuery {
       return {
         index: "byQueue",
         partition: indexPartitions.queueOfStage(queue.seasonId, queue.stage, queue.clusterId),
- ...(queue.isBlockedOnly && { prefix: blockedPrefix }),
+        ...(queue.isBlockedOnly && { prefix: blockedPrefix }),
       };
     case "returned":
       return { index: "byQueue", partition: indexPartitions.queueOfReturned() };

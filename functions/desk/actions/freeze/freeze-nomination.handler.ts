@@ -11,7 +11,7 @@ import { activeFreeze, isFrozen } from "#functions/nominations/eligibility/freez
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
-import { loadStageTurn } from "#functions/nominations/turn/load-turns.ts";
+import { loadPressingOutlook, loadStageTurn } from "#functions/nominations/turn/load-turns.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
 import { InvalidInput } from "#functions/platform/pure/errors.ts";
@@ -19,6 +19,7 @@ import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
+import { withCouncilNote } from "#functions/work/digest/council-notes.mails.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";
@@ -171,10 +172,18 @@ async function buildFreezeMails(
   const seat = inDraft ? holder : turn?.seat;
   const step = { ...currentStage, turn };
 
-  const forOfficers = await buildMailsForOfficers(deps, nomination, (facts) => toOwner(facts, currentStage, occasion));
+  // No deadline runs during a hold, so only the email that ends one has a day. Only those who must act get it.
+  const council = await loadPressingOutlook(deps, nomination, turn);
+  const ownersCouncil = nomination.state === "returned" ? council : undefined;
+
+  const forOfficers = await buildMailsForOfficers(deps, nomination, (facts) =>
+    withCouncilNote(ownersCouncil, (note) => toOwner({ ...facts, note }, currentStage, occasion)),
+  );
   const forSeat =
     seat && holder?.role !== "officer"
-      ? await buildMailsForHolders(deps, seat, nomination, (facts) => toHolder(facts, step, occasion))
+      ? await buildMailsForHolders(deps, seat, nomination, (facts) =>
+          withCouncilNote(council, (note) => toHolder({ ...facts, note }, step, occasion)),
+        )
       : [];
   const forHolders = forSeat.filter(({ to }) => !stage?.recused?.includes(to.personId));
 

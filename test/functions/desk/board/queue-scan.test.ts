@@ -1,5 +1,10 @@
 import { expect, it } from "vitest";
-import { formatPosition, mayBeCounted, parsePosition, planScan } from "#functions/desk/board/holders/queue-scan.rules.ts";
+import {
+  formatPosition,
+  mayBeCounted,
+  parsePosition,
+  planScan,
+} from "#functions/desk/board/holders/queue-scan.rules.ts";
 import type { OpenCount } from "#schemas/nominations/stage.ts";
 
 const atDesk = (count: number, changes: Partial<OpenCount> = {}): OpenCount => ({
@@ -20,15 +25,69 @@ const atVote = { awaited: "council-vote" } as const;
 
 it.each([
   { row: "a whole queue", shown: [atDesk(800)], others: [], queue: { of: "seat", votes: false }, scanSize: 50 },
-  { row: "a few in a short queue", shown: [atDesk(4, adHoc)], others: [atDesk(314)], queue: { of: "seat" }, scanSize: 318 },
-  { row: "a small season", shown: [atDesk(4, adHoc)], others: [atDesk(315)], queue: { of: "stage", ...adHoc }, scanSize: 50 },
-  { row: "a province", shown: [atDesk(20)], others: [atDesk(3, adHoc), atDesk(800, otherProvince)], queue: { of: "alliance" }, scanSize: 53 },
-  { row: "the holds", shown: [atDesk(2, { mark: "held" })], others: [atDesk(800)], queue: { isBlockedOnly: true }, scanSize: 50 },
-  { row: "the late ones", shown: [atDesk(60)], others: [atDesk(700), atDesk(4, adHoc)], queue: { of: "seat" }, scanSize: 180 },
-  { row: "two provinces", shown: [atDesk(1), atDesk(1, otherProvince)], others: [atDesk(800, { allianceId: "lm-3" })], queue: { of: "seat" }, scanSize: 324 },
-  { row: "the votes", shown: [atDesk(9, atVote)], others: [atDesk(800)], queue: { of: "seat", votes: true }, scanSize: 50 },
-  { row: "a queue beside another seat's", shown: [atDesk(9)], others: [atDesk(90, { placeId: "lm-1" })], queue: { of: "seat" }, scanSize: 50 },
-  { row: "many returns", shown: [atDesk(60, returned)], others: [atDesk(200, returned)], queue: { of: "returned" }, scanSize: 80 },
+  {
+    row: "a few in a short queue",
+    shown: [atDesk(4, adHoc)],
+    others: [atDesk(314)],
+    queue: { of: "seat" },
+    scanSize: 318,
+  },
+  {
+    row: "a small season",
+    shown: [atDesk(4, adHoc)],
+    others: [atDesk(315)],
+    queue: { of: "stage", ...adHoc },
+    scanSize: 50,
+  },
+  {
+    row: "a province",
+    shown: [atDesk(20)],
+    others: [atDesk(3, adHoc), atDesk(800, otherProvince)],
+    queue: { of: "alliance" },
+    scanSize: 53,
+  },
+  {
+    row: "the holds",
+    shown: [atDesk(2, { mark: "held" })],
+    others: [atDesk(800)],
+    queue: { isBlockedOnly: true },
+    scanSize: 50,
+  },
+  {
+    row: "the late ones",
+    shown: [atDesk(60)],
+    others: [atDesk(700), atDesk(4, adHoc)],
+    queue: { of: "seat" },
+    scanSize: 180,
+  },
+  {
+    row: "two provinces",
+    shown: [atDesk(1), atDesk(1, otherProvince)],
+    others: [atDesk(800, { allianceId: "lm-3" })],
+    queue: { of: "seat" },
+    scanSize: 324,
+  },
+  {
+    row: "the votes",
+    shown: [atDesk(9, atVote)],
+    others: [atDesk(800)],
+    queue: { of: "seat", votes: true },
+    scanSize: 50,
+  },
+  {
+    row: "a queue beside another seat's",
+    shown: [atDesk(9)],
+    others: [atDesk(90, { placeId: "lm-1" })],
+    queue: { of: "seat" },
+    scanSize: 50,
+  },
+  {
+    row: "many returns",
+    shown: [atDesk(60, returned)],
+    others: [atDesk(200, returned)],
+    queue: { of: "returned" },
+    scanSize: 80,
+  },
 ])("looks for $row in the queue $queue", ({ shown, others, queue, scanSize }) => {
   expect(planScan(shown[0]!, shown, [...shown, ...others])).toMatchObject({ queue, scanSize });
 });
