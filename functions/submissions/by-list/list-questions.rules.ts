@@ -39,7 +39,8 @@ export function createMergerFinder(
     alliance,
     mergers.map(({ ended }) => ended),
   );
-  return (name) => mergers.filter(({ ended }) => findEnded(name).some(({ id }) => id === ended.id));
+  const byEnded = Map.groupBy(mergers, ({ ended }) => ended.id);
+  return (name) => findEnded(name).flatMap(({ id }) => byEnded.get(id) ?? []);
 }
 
 export function askAboutUnits(rows: readonly ListRow[], context: ListContext): ListQuestion[] {

@@ -9,9 +9,11 @@ import { getPresentRowName } from "#schemas/rules/award-standing.rules.ts";
 import { findPresentMark } from "#schemas/rules/former-names.rules.ts";
 import { isSamePosition } from "#schemas/rules/registry/namesakes.rules.ts";
 import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import type { UnitFinder } from "../awardee-rows/find-units.rules.ts";
 import { parseListLines } from "./list-lines.rules.ts";
 import { type KnownPerson, toPersonKey, withoutAnother, withoutAnswer } from "./list-namesakes.rules.ts";
 import { type ListUnits, readNominee } from "./list-nominee.rules.ts";
+import type { ListContext } from "./list-questions.rules.ts";
 import type { ListRow } from "./list-sheet.rules.ts";
 import { loadListText } from "./load-list-text.ts";
 
@@ -53,35 +55,48 @@ export async function loadKnownPeople(
 export async function loadListedPosts(
   deps: Pick<Deps, "files">,
   rows: readonly ListRow[],
-  units: ListUnits,
+  context: ListContext & ListUnits,
   papers: readonly ProvinceSubmission[],
 ): Promise<KnownPerson[]> {
-  const readPeople = (some: readonly ListRow[]) =>
-    some
-      .map((row) => readNominee(row, units))
-      .flatMap((one) => ("kind" in one && one.kind === "individual" ? { ...one, name: withoutAnswer(one.name) } : []));
-  const keys = new Set(readPeople(rows.filter(({ name }) => withoutAnother(name) !== name)).map(toPersonKey));
-  const listAlike = ({ entries }: ProvinceSubmission) =>
-    entries.flatMap(({ name, nominee }) =>
-      nominee && keys.has(toPersonKey({ ...nominee, name })) ? { ...nominee, name } : [],
-    );
+  const answered = rows.filter(({ name }) => withoutAnother(name) !== name);
+  if (answered.length === 0) return [];
 
-  const lists = papers.filter(
-    (paper) => keys.size > 0 && paper.issue && paper.listSource && listAlike(paper).length > 0,
-  );
+  const units = { ...context, findUnits: followMergers(context) };
+  const keys = new Set(readPeople(answered, units).map(toPersonKey));
+  const lists = papers.filter(({ issue, listSource }) => issue && listSource);
+
   const found = await mapInBatches(lists, async (paper) => {
-    const alike = Map.groupBy(listAlike(paper), toPersonKey);
+    const entries = listEntries(paper, units).filter((entry) => keys.has(toPersonKey(entry)));
+    if (entries.length === 0) return [];
+
+    const byName = Map.groupBy(entries, toPersonKey);
     const lines = parseListLines(await loadListText(deps, paper), units.findUnits, String);
-    // A marked person is known by her mark.
-    return readPeople(lines).filter((person) => {
-      const marks = alike.get(toPersonKey(person))?.map(({ namesake }) => namesake) ?? [];
-      return (
-        marks.includes(undefined) && !marks.some((mark) => mark !== undefined && isSamePosition(mark, person.position))
-      );
+    // A marked person is known by her mark already.
+    return readPeople(lines, units).filter((person) => {
+      const marks = byName.get(toPersonKey(person))?.map(({ namesake }) => namesake) ?? [];
+      return marks.includes(undefined) && !marks.some((mark) => isSamePosition(mark, person.position));
     });
   });
   return found.flat();
 }
+
+/** A sent list may name a unit that has merged since. */
+function followMergers({ findUnits, findMergers }: ListContext): UnitFinder {
+  return (name) => {
+    const active = findUnits(name);
+    return active.length > 0 ? active : (findMergers?.(name) ?? []).map(({ successor }) => successor);
+  };
+}
+
+const readPeople = (rows: readonly ListRow[], units: ListUnits): KnownPerson[] =>
+  rows
+    .map((row) => readNominee(row, units))
+    .flatMap((one) => ("kind" in one && one.kind === "individual" ? { ...one, name: withoutAnswer(one.name) } : []));
+
+const listEntries = ({ entries }: ProvinceSubmission, { findUnits }: ListUnits): KnownPerson[] =>
+  entries.flatMap(({ name, nominee }) =>
+    nominee ? findUnits(nominee.organisationId).map(({ id }) => ({ ...nominee, name, organisationId: id })) : [],
+  );
 
 const isOpenCommendation = ({ award, state, provinceSubmission }: ListedNomination): boolean =>
   award === "COMMENDATION" && (state === "in-stage" || state === "returned") && !provinceSubmission;

@@ -64,6 +64,20 @@ function saveDossier(index: number, organisationId: string, more: Partial<Nomina
   return deps.saveAtDispatch({ id: anId("n", index), award: medal, ownerId: organisationId, nominee, ...more });
 }
 
+/** HTX khác becomes HTX Đoàn Kết. */
+async function mergeUnit() {
+  const ended = { ...(await deps.registry.findOrganisation("htx-khac"))!, until: "2022-09-30" };
+  const successor = {
+    ...ended,
+    id: "htx-moi",
+    name: "HTX Đoàn Kết",
+    from: "2022-10-01",
+    until: undefined,
+    predecessors: [ended.id],
+  };
+  await deps.importRegistryFile(RegistryFile.parse({ organisations: [ended, successor] }));
+}
+
 const dossiersQuery = `?alliance=lm-kon-tum&season=${paperSeason.id}&kind=proposal&to=national`;
 
 async function readTick(id: string, query = dossiersQuery) {
@@ -143,12 +157,29 @@ it("offers the answer that keeps a namesake's earlier awards in her unit", async
   expect([await listMarks(id), (await file(id)).state]).toEqual([[undefined], "issued"]);
 });
 
-it("does not take a sent list's answer again", async () => {
+it("does not take a sent list's answer again, even after a merger", async () => {
   await record("htx-po-ko");
-  const lines = `${name} (Người khác); htx-khac; Chủ tịch`;
-  await file((await drawList(lines)).id);
+  const drawIn = (unit: string) => drawList(`${name} (Người khác); ${unit}; Chủ tịch`);
+  await file((await drawIn("HTX khác")).id);
 
-  expect((await withoutWrites(deps, () => drawList(lines))).text).toContain("người mới phải có chức vụ khác");
+  expect((await drawIn("HTX khác")).text).toContain("người mới phải có chức vụ khác");
+  await mergeUnit();
+  expect((await drawIn("HTX Đoàn Kết")).text).toContain("người mới phải có chức vụ khác");
+});
+
+it("offers an alliance's known namesake her mark as the answer", async () => {
+  await record("htx-po-ko");
+  const nominee = {
+    kind: "individual",
+    name,
+    position: "Lái xe",
+    namesake: "Lái xe",
+    organisationId: "lm-kon-tum",
+  } as const;
+  await saveDossier(1, "lm-kon-tum", { award: "COMMENDATION", nominee });
+
+  expect((await uploadPeople(paperSeason.id, { position: "Lái xe" })).text).toContain("“Lái xe” nếu đây là");
+  expect((await uploadPeople(paperSeason.id, { position: "Lái xe", whichPerson: "Lái xe" })).status).toBe(303);
 });
 
 it("does not file a line whose holder appeared later, on another line's answer", async () => {
@@ -178,16 +209,7 @@ it("asks about unknown units and namesakes in one pass", async () => {
 it("offers only the successor under a merged unit's name, and finds its sent line there", async () => {
   const lines = `${name}; HTX khác; Chủ tịch`;
   await file((await drawList(lines)).id);
-  const ended = { ...(await deps.registry.findOrganisation("htx-khac"))!, until: "2022-09-30" };
-  const successor = {
-    ...ended,
-    id: "htx-moi",
-    name: "HTX Đoàn Kết",
-    from: "2022-10-01",
-    until: undefined,
-    predecessors: [ended.id],
-  };
-  await deps.importRegistryFile(RegistryFile.parse({ organisations: [ended, successor] }));
+  await mergeUnit();
 
   const { html, text } = await drawList(lines);
   expect([text.includes("HTX khác đã sáp nhập vào đơn vị này"), html.includes('value="individual"')]).toEqual([
