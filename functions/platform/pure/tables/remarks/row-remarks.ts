@@ -19,7 +19,9 @@ export type Sheet<Column extends string> = {
 /** A text that keeps its row off the list, and the heading or address of its cell. */
 export type Refusal = { readonly place: string; readonly text: string };
 
-export type RowRemark = Pick<Quote, "label" | "source" | "text"> & { readonly refusal?: Refusal | undefined };
+export type RowRemark = Pick<Quote, "isNote" | "label" | "source" | "text"> & {
+  readonly refusal?: Refusal | undefined;
+};
 
 export const hasLetters = (text: string): boolean => /\p{L}/u.test(text);
 
@@ -58,7 +60,7 @@ export function createRowReader<Column extends string>(
     return [
       ...cells.flatMap(readCell),
       ...ownReaders.flatMap((read) => read(row)),
-      ...gaps.map((heading) => ({ source: heading, label: heading, text: gapText })),
+      ...gaps.map((heading) => ({ source: heading, isNote: true, label: heading, text: gapText })),
     ];
   };
 }
@@ -75,7 +77,7 @@ function createColumnReader(heading: string, hasFewWords: boolean, roster: Roste
   const label = isNotesHeading(heading) ? undefined : heading;
 
   const quote = (text: string, refuses = false): RowRemark[] => [
-    { source: heading, label, text, refusal: refuses ? { place: heading, text } : undefined },
+    { source: heading, isNote: isAboutRow, label, text, refusal: refuses ? { place: heading, text } : undefined },
   ];
 
   const readCell = (text: string): RowRemark[] => {
@@ -108,7 +110,14 @@ function readComment<Column extends string>(
   const heading = labels[column] ?? "";
   const isOwnCell = indexes.values().some((own) => own.includes(column));
   const refuses = (isOwnCell || isSerialLabel(heading) || isStatusHeading(heading)) && statesRefusal(text, roster);
-  return [{ source: "comment", text, refusal: refuses ? { place: `${columnName(column)}${row}`, text } : undefined }];
+  return [
+    {
+      source: "comment",
+      isNote: true,
+      text,
+      refusal: refuses ? { place: `${columnName(column)}${row}`, text } : undefined,
+    },
+  ];
 }
 
 /** A remark may fill a cell of the record itself, or end it as in "HTX Sen (đã giải thể)". */

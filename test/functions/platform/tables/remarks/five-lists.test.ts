@@ -132,8 +132,8 @@ it.each<[List, string, Sheet, string[]]>([
   [
     "nominees",
     "a note below the signatures",
-    { below: [["Người lập biểu"], ["Lê An"], ["Chủ tịch bảo để số 2 lại"]] },
-    ["A9 Chủ tịch bảo để số 2 lại"],
+    { below: [["Người lập biểu"], ["Lê An"], ["Chủ tịch bảo bỏ"]] },
+    ["A9 Chủ tịch bảo bỏ"],
   ],
   [
     "units",
@@ -197,6 +197,23 @@ it.each<[string, unknown[][]]>([
       [null, null, null, "Kon Tum, ngày 2 tháng 3 năm 2024"],
       [null, null, null, "Chánh Văn phòng"],
       [null, null, null, "Lê An"],
+    ],
+  ],
+  [
+    "a month and an acting head",
+    [
+      [null, null, null, "Kon Tum, tháng 3 năm 2024"],
+      [null, null, null, "Q. CHỦ TỊCH"],
+      [null, null, null, "Lê An"],
+    ],
+  ],
+  [
+    "a board",
+    [
+      [null, null, "T/M HỘI ĐỒNG QUẢN TRỊ"],
+      [null, null, "Chủ tịch Hội đồng quản trị"],
+      [null, null, "Lê An"],
+      ["Trang 1/1"],
     ],
   ],
   ["its author's name", [["(Danh sách này có 04 (bốn) cá nhân)./."], ["Người lập: Lê Văn An"]]],
