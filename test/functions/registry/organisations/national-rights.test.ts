@@ -118,11 +118,11 @@ const addUnit = (form: Record<string, string>) => {
   return editOrganisation(deps, visit({ params: { organisation: "new" }, form: details }));
 };
 
-async function searchDecision(): Promise<string> {
+function searchDecision() {
   const awardees = units.map((unit) => ({ nominationId: dossierId(unit), nominee: toNominee(unit), province }));
   const decision = { id: anId("d", 1), date: today, state: "published", awardees } as Decision;
   vi.spyOn(deps.decisions, "findByNumber").mockResolvedValueOnce(decision);
-  return JSON.stringify(await findDecisions(deps, signedInAs("lan"), "03/2022/QĐ-LMHTXVN"));
+  return findDecisions(deps, signedInAs("lan"), "03/2022/QĐ-LMHTXVN");
 }
 
 describe("a reviewer, at a national unit with an address in her province", () => {
@@ -169,7 +169,6 @@ describe("a reviewer, at a national unit with an address in her province", () =>
     ["a search for its name", ({ name }) => search(name), ({ officer }) => officer.name],
     ["a search for its tax code", ({ registrationNumber }) => search(registrationNumber), ({ name }) => name],
     ["a search for its officer", ({ officer }) => search(officer.email), ({ name }) => name],
-    ["a searched decision", searchDecision, dossierId],
     ["the API's list", () => callApi(listNominations(deps), { province }), dossierId],
     ["her download", async () => JSON.stringify(await registrySheetDriver(deps).download("lan")), ({ id }) => id],
     ["a row with its name", ({ name }) => previewRow({ name, place: "xã Khác" }), ({ officer }) => officer.email],
@@ -196,6 +195,11 @@ describe("a reviewer, at a national unit with an address in her province", () =>
   ])("does not meet it in %s, as she meets a cooperative", async (_where, read, mark) => {
     expect(await read(cooperative)).toContain(mark(cooperative));
     expect(await read(college)).not.toContain(mark(college));
+  });
+
+  it("does not count its dossier among her province's in a searched decision", async () => {
+    const dossiers = [{ nomination: { id: dossierId(cooperative) } }];
+    expect(await searchDecision()).toMatchObject([{ dossiers, dossierCount: 1 }]);
   });
 
   it("is no second person for its roles", async () => {
