@@ -8,6 +8,7 @@ import { compareNominees } from "#schemas/values/name-order.ts";
 import { isHandOver } from "#schemas/values/wait.ts";
 import { loadConcerns } from "../../concerns/load-concerns.ts";
 import { sharedDocumentSlots, submittedListId } from "../../people-list/people-list.rules.ts";
+import { findListedRepeats } from "../../repeats/find-repeats.ts";
 import { loadReviewingSeats } from "../../stages/pending-work.ts";
 import type { PendingStage } from "../../stages/waiting.rules.ts";
 import { findMoveReason, type ListReviewContent } from "../review-content.rules.ts";
@@ -84,18 +85,19 @@ export const selectInReview = (nominations: readonly Nomination[], seats: readon
   });
 
 export async function loadReviewTable(
-  deps: TableDeps,
+  deps: TableDeps & Pick<Deps, "submissions">,
   { personId }: Link,
   scope: TableScope,
   cursor: string | undefined,
 ): Promise<ListReviewContent> {
   const { items, next } = await scope.loadPage(cursor);
   const held = selectInReview(items, scope.seats);
-  const [stages, units, documents, concernsById] = await Promise.all([
+  const [stages, units, documents, concernsById, listedById] = await Promise.all([
     deps.nominations.findCurrentStages(held),
     deps.registry.findOrganisations([...new Set(held.map(({ nominee }) => nominee.organisationId))]),
     loadSharedDocuments(deps, held),
     loadConcerns(deps, held),
+    findListedRepeats(deps, held),
   ]);
   const unanswered = held.flatMap((nomination) => {
     const stage = stages.find(({ nominationId }) => nominationId === nomination.id);
@@ -111,7 +113,8 @@ export async function loadReviewTable(
     now: deps.clock.now(),
     reviews: pending.map((review) => {
       const concerns = concernsById.get(review.nomination.id) ?? [];
-      return { ...review, concerns, separateReason: findSeparateReason(review.nomination, concerns) };
+      const listed = listedById.get(review.nomination.id);
+      return { ...review, concerns, listed, separateReason: findSeparateReason(review.nomination, concerns) };
     }),
     total: pending.length + (isWhole ? 0 : Math.max(0, scope.total - held.length)),
     recusedCount: unanswered.length - pending.length,

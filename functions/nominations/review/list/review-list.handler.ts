@@ -27,6 +27,7 @@ const dependencies = [
   providers.peopleLists,
   providers.publicUrl,
   providers.registry,
+  providers.submissions,
 ];
 
 type LinkRequest = Pick<PageRequest<{ nomination: string }>, "method" | "form" | "pageContext" | "params" | "query"> & {
