@@ -15,6 +15,7 @@ import { groupObjections } from "#functions/objections/answer/objection-work.rul
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import { completeUnitJoin } from "#functions/registry/join/complete-unit-join.ts";
 import { loadJoinRecord } from "#functions/registry/join/join-approval.ts";
+import { markFreeFlags } from "#functions/votes/session/early/free-flags.ts";
 import { listNoticeRecipients } from "#functions/votes/session/notice-recipients.rules.ts";
 import { findPlacesLeft } from "#functions/votes/session/open/places-left.ts";
 import { listWork } from "#functions/work/kinds.rules.ts";
@@ -247,5 +248,6 @@ export async function followUpDossier(deps: ReminderDeps, findings: Findings, do
   const [nomination, events] = asksHead
     ? await Promise.all([withHeadMailbox(deps, dossier.nomination), deps.nominations.listEvents(id)])
     : [dossier.nomination];
-  return followUp(deps, findings, { type: "dossier", id, record: { ...dossier, nomination, events } });
+  const [marked] = await markFreeFlags(deps, [dossier]);
+  return followUp(deps, findings, { type: "dossier", id, record: { ...marked, nomination, events } });
 }

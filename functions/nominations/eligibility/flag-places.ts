@@ -3,6 +3,7 @@ import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { competesIn, hasGroupVotes, proposedAward, sharesYearPlaces } from "#schemas/rules/registry/cluster.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
 import type { FullGroup } from "./warnings.page.tsx";
 
 type Progress = Partial<Pick<Nomination, "blocResult" | "current" | "route">>;
@@ -63,14 +64,17 @@ async function loadPlacedNominations(
   return (await nominations.findMany([...new Set(ids)])).filter(hasPlace);
 }
 
-/** Loads a group's announced sessions and all its meetings, for each season that shares its places with this one. */
-export async function loadVotesForPlaces({ sessions }: Pick<Deps, "sessions">, clusterId: string, season: Season) {
+/** Loads a group's meetings and, by default, its announced sessions, for each season that shares its places with this one. */
+export async function loadVotesForPlaces(
+  { sessions }: Pick<Deps, "sessions">,
+  clusterId: string,
+  season: Season,
+  isWanted: (session: SessionSummary) => boolean = ({ state }) => state === "announced",
+) {
   const seasonIds = sharesYearPlaces(season)
     ? (await sessions.findClusterYear(clusterId, season.year)).seasonIds
     : [season.id];
   return Promise.all(
-    seasonIds.map((seasonId) =>
-      sessions.listByBody({ seasonId, body: "cluster", clusterId }, ({ state }) => state === "announced"),
-    ),
+    seasonIds.map((seasonId) => sessions.listByBody({ seasonId, body: "cluster", clusterId }, isWanted)),
   );
 }

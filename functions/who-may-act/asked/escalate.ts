@@ -6,19 +6,19 @@ import type { Work } from "./task.rules.ts";
 
 type AskedDeps = Pick<Deps, "clock" | "registry">;
 export type EscalateDeps = AskedDeps & Pick<Deps, "stalls">;
+type RecordPointer = Pick<Escalation, "id" | "type" | "unitId">;
 
 /**
  * Puts new work on the home page of the desk or the administrators, if nobody before them in line may do it. Otherwise
  * they would find it only after the next sweep, which also finishes what this misses. Idempotent.
  */
-export async function escalateIfSkipped(
-  deps: EscalateDeps,
-  pointer: Pick<Escalation, "id" | "type" | "unitId">,
-  work: Work,
-): Promise<void> {
+export async function escalateIfSkipped(deps: EscalateDeps, pointer: RecordPointer, work: Work): Promise<void> {
   const to = await findLastAskedRole(deps, work);
-  if (!to) return;
+  if (to) await escalate(deps, pointer, work, to);
+}
 
+/** Puts work on a role's home page at once, although no list of that page may hold its record. Idempotent. */
+export async function escalate(deps: EscalateDeps, pointer: RecordPointer, work: Work, to: RoleName): Promise<void> {
   const added = { ...pointer, kind: work.kind, to, isListed: false, seenAt: deps.clock.now() };
   const isOther = ({ id, kind }: Escalation) => id !== added.id || kind !== added.kind;
   // It goes last, so that it cannot push older work off a page.

@@ -18,27 +18,25 @@ export async function findPlacesLeft(
   if (!competition) return undefined;
 
   const { season, group } = competition;
-  return { group, isFull: await isFullFor(deps, nomination, season, group) };
+  const ofYear = await loadFinishedVotes(deps, group.id, season);
+  const hasVoted = ofYear.earlier.length + ofYear.meetings.length > 0;
+  return { group, isFull: hasVoted && !(await hasPlaceFor(deps, nomination, { season, cluster: group, ofYear })) };
 }
 
 /** Asks the rule of the form that opens a vote, which also knows the places of each kind of nominee. */
-async function isFullFor(
+export async function hasPlaceFor(
   deps: PlaceDeps,
-  { award, nominee }: Nomination,
-  season: Season,
-  cluster: Cluster,
+  { award, nominee }: Pick<Nomination, "award" | "nominee">,
+  { season, cluster, ofYear }: { readonly season: Season; readonly cluster: Cluster; readonly ofYear: PlaceHolders },
 ): Promise<boolean> {
   const { allianceId } = season;
-  const ofYear = await loadFinishedVotes(deps, cluster.id, season);
-  if (ofYear.earlier.length + ofYear.meetings.length === 0) return false;
-
   const regulations = allianceId === undefined ? await deps.registry.listRegulations() : [];
   const candidates = [{ award, name: nominee.name, organisationId: nominee.organisationId }];
   const votingBody = { allianceId, body: "cluster", clusterId: cluster.id } as const;
   const rules = resolveSessionRules(votingBody, candidates, toLocalDate(deps.clock.now()), regulations);
 
   const list = withFlagPlaces({ season, body: { kind: "cluster", cluster }, waiting: { ofYear } }, candidates, rules);
-  return validatePlaces(list, season) !== undefined;
+  return validatePlaces(list, season) === undefined;
 }
 
 /** An unfinished vote, or a meeting that is sent back, may yet leave its places free. */
