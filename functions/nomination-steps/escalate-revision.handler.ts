@@ -11,6 +11,7 @@ const dependencies = [
   providers.nominations,
   providers.registry,
   providers.sessions,
+  providers.submissions,
 ];
 
 /** Workflow step that records an overdue revision, or lets it lapse in the end. */

@@ -8,7 +8,10 @@ import { toLocalDate } from "#schemas/values/dates.ts";
 import { dueAfterWorkingDays } from "#schemas/values/working-days.ts";
 import { applyDeadline, waitUntil } from "./stage-timeout.ts";
 
-export type RevisionTimeoutDeps = Pick<Deps, "clock" | "decisions" | "nominations" | "registry" | "sessions">;
+export type RevisionTimeoutDeps = Pick<
+  Deps,
+  "clock" | "decisions" | "nominations" | "registry" | "sessions" | "submissions"
+>;
 
 /** Applies the deadline of a returned dossier, which also depends on its unit and on the places that are left. */
 export async function applyRevisionDeadline(

@@ -20,6 +20,7 @@ type Paper = {
   readonly year: number;
   readonly kind?: "decision" | "proposal";
   readonly answeredOn: string;
+  readonly listSource?: { readonly key: string; readonly versionId: string };
 };
 
 const sha256 = "0".repeat(64);

@@ -18,6 +18,7 @@ export type ReminderDeps = Parameters<typeof loadSubmitObstacles>[0] &
     | "peopleLists"
     | "publicUrl"
     | "stalls"
+    | "submissions"
     | "taskSources"
   >;
 

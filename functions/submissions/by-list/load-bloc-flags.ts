@@ -1,59 +1,56 @@
-import { loadProvince } from "#functions/nominations/repeats/find-repeats.ts";
-import { loadStandingPapers } from "#functions/nominations/repeats/load-standing-papers.ts";
-import { type Asking, type BlocFlags, sharesScope } from "#functions/nominations/repeats/repeats.rules.ts";
+import {
+  listBlocUnitIds,
+  loadListedFlags,
+  loadSeasonsSharingPlaces,
+} from "#functions/nominations/eligibility/listed-flags.ts";
+import type { Asking, BlocFlags } from "#functions/nominations/repeats/repeats.rules.ts";
 import type { Deps } from "#functions/ports/deps.ts";
-import { getAward } from "#schemas/catalogue/awards.ts";
 import type { Season } from "#schemas/registry/registry.ts";
-import type { ProvinceSubmission } from "#schemas/submissions/province-submission.ts";
+import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 
-export type BlocFlagDeps = Pick<Deps, "clock" | "nominations" | "registry" | "sessions" | "submissions">;
+type BlocFlagDeps = Pick<Deps, "nominations" | "registry" | "sessions" | "submissions">;
 
-/** Loads the blocs whose members a flag's list names. A year's annual seasons share their places. */
+/** Loads the blocs whose members a flag's list names. */
 export async function loadBlocFlags(
   deps: BlocFlagDeps,
   season: Season,
   lines: readonly Asking[],
-  papers: readonly ProvinceSubmission[],
 ): Promise<BlocFlags[]> {
-  const award = lines[0]?.award;
-  if (!award || !getAward(award).perCluster) return [];
+  if (!lines.some(hasLimitedPlaces)) return [];
 
-  const { seasons } = await loadProvince(deps, season);
-  const ids = seasons.filter((other) => sharesScope(award, season, other)).map(({ id }) => id);
-  const ofSeasons = async <Row>(list: (id: string) => Promise<readonly Row[]>) =>
-    (await Promise.all(ids.map((id) => list(id)))).flat();
-  const [all, nominations, sessions, meetings] = await Promise.all([
-    deps.registry.listClusters(season.year, season.allianceId),
-    ofSeasons(deps.nominations.listReported),
-    ofSeasons(deps.sessions.listBySeason),
-    ofSeasons(deps.sessions.listMeetings),
+  const asked = new Map(lines.map(({ nominee }) => [nominee.organisationId, nominee.name]));
+  const all = await deps.registry.listClusters(season.year, season.allianceId);
+  const blocs = all.filter((bloc) => listBlocUnitIds(bloc).some((id) => asked.has(id)));
+  const [sent, { votedIds, competitorIds }] = await Promise.all([
+    loadListedFlags(deps, season, blocs),
+    loadCompetition(deps, season),
   ]);
-  const blocs = all
-    .map((bloc) => ({ bloc, unitIds: [...bloc.members, ...(bloc.mergedMembers ?? [])] }))
-    .filter(({ unitIds }) => lines.some(({ nominee }) => unitIds.includes(nominee.organisationId)));
 
-  const lists = papers.filter(
-    (one) => one.issue && one.listSource && ids.includes(one.seasonId) && one.entries[0]?.award === award,
-  );
-  const sent = await loadStandingPapers(
-    deps,
-    lists,
-    blocs.flatMap(({ unitIds }) => unitIds),
-  );
-  const proposed = [
-    ...sent.flatMap((paper) => paper.lines).flatMap(({ nominee, name }) => (nominee ? { ...nominee, name } : [])),
-    ...lines.map(({ nominee }) => nominee),
-  ];
-  const nameByUnit = new Map(proposed.map(({ organisationId, name }) => [organisationId, name]));
-  const votedIds = new Set(
-    [...sessions, ...meetings].flatMap((one) => (["cancelled", "draft"].includes(one.state) ? [] : one.clusterId)),
-  );
-  const competing = nominations.filter((one) => one.award === award && (one.ending ?? "proposed") === "proposed");
-  return blocs.map(({ bloc, unitIds }) => ({
-    name: bloc.name,
-    unitIds,
-    decidesHere: votedIds.has(bloc.id) || competing.some(({ nominee }) => unitIds.includes(nominee.organisationId)),
-    places: season.flagsPerCluster,
-    names: unitIds.flatMap((id) => nameByUnit.get(id) ?? []),
-  }));
+  return blocs.map((bloc) => {
+    const unitIds = listBlocUnitIds(bloc);
+    return {
+      name: bloc.name,
+      unitIds,
+      decidesHere: votedIds.has(bloc.id) || unitIds.some((id) => competitorIds.has(id)),
+      places: season.flagsPerCluster,
+      names: unitIds.flatMap((id) => asked.get(id) ?? sent.get(id) ?? []),
+    };
+  });
+}
+
+/** Loads the blocs that have a vote or a meeting on record, and the units whose flag dossier stands. */
+async function loadCompetition(deps: BlocFlagDeps, season: Season) {
+  const seasons = await loadSeasonsSharingPlaces(deps, season);
+  const [dossiers, sessions, meetings] = await Promise.all([
+    Promise.all(seasons.map(({ id }) => deps.nominations.listReported(id))),
+    Promise.all(seasons.map(({ id }) => deps.sessions.listBySeason(id))),
+    Promise.all(seasons.map(({ id }) => deps.sessions.listMeetings(id))),
+  ]);
+
+  const votes = [...sessions.flat(), ...meetings.flat()].filter(({ state }) => !["cancelled", "draft"].includes(state));
+  const standing = dossiers.flat().filter((one) => hasLimitedPlaces(one) && (one.ending ?? "proposed") === "proposed");
+  return {
+    votedIds: new Set(votes.map(({ clusterId }) => clusterId)),
+    competitorIds: new Set(standing.map(({ nominee }) => nominee.organisationId)),
+  };
 }

@@ -55,7 +55,7 @@ export type MeetingContext = MeetingChoices &
   };
 
 export async function loadMeetingChoices(
-  deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions">,
+  deps: Pick<Deps, "clock" | "nominations" | "registry" | "sessions" | "submissions">,
   { season, bloc }: BlocInSeason,
 ): Promise<MeetingContext> {
   const now = deps.clock.now();

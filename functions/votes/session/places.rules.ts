@@ -66,11 +66,13 @@ function countPlacesTaken(session: Session, candidates: readonly Candidate[], of
 export type PlaceHolders = {
   readonly earlier: readonly Session[];
   readonly meetings: readonly BlocMeeting[];
+  /** How many of a bloc's members were proposed for its flag by list. */
+  readonly listedFlags?: number;
 };
 
 export type BlocPlaces = { readonly flags: number; readonly merits: number };
 
-/** Returns a bloc's free places, without those that its other sessions and meetings hold or gave. */
+/** Returns a bloc's free places, without those that its other sessions, meetings and lists hold or gave. */
 export function remainingBlocPlaces(season: Season, holders: PlaceHolders): BlocPlaces {
   const { flags, merits } = countTakenPlaces(season, holders);
   return {
@@ -80,14 +82,15 @@ export function remainingBlocPlaces(season: Season, holders: PlaceHolders): Bloc
 }
 
 /** Counts the places that a cluster or bloc has given, or that its unfinished votes may give. */
-export function countTakenPlaces({ allianceId }: Season, { earlier, meetings }: PlaceHolders): BlocPlaces {
+export function countTakenPlaces({ allianceId }: Season, holders: PlaceHolders): BlocPlaces {
+  const { earlier, meetings, listedFlags = 0 } = holders;
   if (allianceId === undefined) {
     const bySession = earlier.map((session) => countPlacesTaken(session, session.candidates, session.flagPlaces));
     return { flags: sum(bySession) + listRanked(meetings).length, merits: 0 };
   }
   const takers = [...earlier.flatMap(listPlaceTakers), ...listRanked(meetings)];
   const merits = takers.filter(({ runnerUp }) => runnerUp).length;
-  return { flags: takers.length - merits, merits };
+  return { flags: takers.length - merits + listedFlags, merits };
 }
 
 function listPlaceTakers(session: Session): { readonly runnerUp?: boolean | undefined }[] {

@@ -1,4 +1,5 @@
 import { findCompetition, loadVotesForPlaces } from "#functions/nominations/eligibility/flag-places.ts";
+import { loadListedFlags } from "#functions/nominations/eligibility/listed-flags.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Season } from "#schemas/registry/registry.ts";
@@ -7,7 +8,7 @@ import { resolveSessionRules } from "../applicable-rule.rules.ts";
 import type { PlaceHolders } from "../places.rules.ts";
 import { validatePlaces, withFlagPlaces } from "./list-places.rules.ts";
 
-type PlaceDeps = Pick<Deps, "clock" | "registry" | "sessions">;
+type PlaceDeps = Pick<Deps, "clock" | "registry" | "sessions" | "submissions">;
 
 /** Finds whether a dossier's cluster or bloc has given away all that it could win. Undefined if it competes in none. */
 export async function findPlacesLeft(
@@ -18,14 +19,14 @@ export async function findPlacesLeft(
   if (!competition) return undefined;
 
   const { season, group } = competition;
-  const ofYear = await loadFinishedVotes(deps, group.id, season);
-  const hasVoted = ofYear.earlier.length + ofYear.meetings.length > 0;
-  return { group, isFull: hasVoted && !(await hasPlaceFor(deps, nomination, { season, cluster: group, ofYear })) };
+  const ofYear = await loadFinalHolders(deps, group, season);
+  const hasHolders = ofYear.earlier.length + ofYear.meetings.length > 0 || ofYear.listedFlags !== 0;
+  return { group, isFull: hasHolders && !(await hasPlaceFor(deps, nomination, { season, cluster: group, ofYear })) };
 }
 
 /** Asks the rule of the form that opens a vote, which also knows the places of each kind of nominee. */
 export async function hasPlaceFor(
-  deps: PlaceDeps,
+  deps: Pick<Deps, "clock" | "registry">,
   { award, nominee }: Pick<Nomination, "award" | "nominee">,
   { season, cluster, ofYear }: { readonly season: Season; readonly cluster: Cluster; readonly ofYear: PlaceHolders },
 ): Promise<boolean> {
@@ -40,10 +41,14 @@ export async function hasPlaceFor(
 }
 
 /** An unfinished vote, or a meeting that is sent back, may yet leave its places free. */
-async function loadFinishedVotes(deps: PlaceDeps, clusterId: string, season: Season): Promise<PlaceHolders> {
-  const votes = await loadVotesForPlaces(deps, clusterId, season);
+async function loadFinalHolders(deps: PlaceDeps, cluster: Cluster, season: Season): Promise<PlaceHolders> {
+  const [votes, listed] = await Promise.all([
+    loadVotesForPlaces(deps, cluster.id, season),
+    loadListedFlags(deps, season, [cluster]),
+  ]);
   return {
     earlier: votes.flatMap((held) => held.sessions),
     meetings: votes.flatMap((held) => held.meetings).filter(({ confirmed }) => confirmed),
+    listedFlags: listed.size,
   };
 }

@@ -26,7 +26,7 @@ type OpenSessionResult =
 
 type OpeningDeps = Pick<
   Deps,
-  "clock" | "earlierAwards" | "executions" | "nominations" | "registry" | "seatChanges" | "sessions"
+  "clock" | "earlierAwards" | "executions" | "nominations" | "registry" | "seatChanges" | "sessions" | "submissions"
 >;
 
 const maxOpeningAttempts = 16;
