@@ -108,6 +108,20 @@ it.each([
   expect(page.labelled("Cơ quan hoặc người ban hành")!.getAttribute("value") ?? "").toBe(issuer);
 });
 
+it("reports the post of another body's official, whose dossier is the alliance's", async () => {
+  const position = "Phó Giám đốc Sở Tài chính tỉnh Kon Tum";
+  const nominee = { kind: "individual", name: "Trần Thị Hoa", position, organisationId: "lm-kon-tum" } as const;
+  const dossier = await deps.saveAtDispatch({ ownerId: "lm-kon-tum", nominee });
+  const id = await deps.drawProposal("lan", dossier, heading);
+  await deps.request("lan", id, { fields: { how: "scan" } });
+  await deps.uploadScan(id, "evidence");
+  const fields = { number: "614/QĐ-UBND", date: "10/10/2022", issuer: "UBND tỉnh", granted: dossier.id };
+  await deps.request("lan", id, { fields });
+
+  const report = listParagraphs(await downloadProvinceReport(deps, aRequest("lan", "year=2022")));
+  expect(report.join("|")).toContain(`Trần Thị Hoa|${position}|`);
+});
+
 describe("the year's papers", () => {
   const citation = { number: "614/QĐ-UBND", date: "10/10/2022" };
   const read = async (query: string) =>

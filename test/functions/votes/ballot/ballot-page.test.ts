@@ -180,3 +180,12 @@ it("names the tie on a second round's ballot, in place of the note for the first
   expect(html).toContain("xếp ngang nhau ở vị trí cuối cùng");
   expect(html).not.toContain("Cụm có ba cờ.");
 });
+
+it.each([
+  ["FLAG_VCA", false],
+  ["MERIT_PROVINCE", true],
+] as const)("marks an earlier award only for one that is decided here: %s", (award, isUnmarked) => {
+  const [concern] = listAwardConcerns([{ award: "MERIT_CHAIR", year: 2018 }], award, 2022);
+  expect(concern).toMatchObject({ kind: "earlier-awards" });
+  expect("isUnmarked" in concern!).toBe(isUnmarked);
+});

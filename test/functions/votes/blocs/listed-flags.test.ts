@@ -65,7 +65,12 @@ describe("a bloc's vote after a list", () => {
 describe("a flag's list", () => {
   const judge = (units: readonly number[]) => {
     const nominees = units.map((unit) => ({ kind: "collective", name: unitName(unit), organisationId: `mau-${unit}` }));
-    return judgeLines(deps, blocSeason, nominees.map((nominee) => ({ award, nominee })), []);
+    return judgeLines(
+      deps,
+      blocSeason,
+      nominees.map((nominee) => ({ award, nominee })),
+      [],
+    );
   };
 
   it("cannot name a member of a bloc that has a flag dossier", async () => {
