@@ -112,7 +112,7 @@ export function roundVoters(session: Pick<Session, "candidates" | "results" | "e
 }
 
 /** Whether a counted round decided nothing, because it had no quorum or its ballot box was damaged. */
-export const hasRoundFailed = ({ results }: Pick<Session, "results">, round: number): boolean =>
+export const hasRoundFailed = ({ results = [] }: Pick<SessionSummary, "results">, round: number): boolean =>
   results.some((result) => result.round === round && (!result.quorate || result.damage !== undefined));
 
 /** Whether a session is unfinished, that is, neither announced nor cancelled. */
