@@ -143,8 +143,9 @@ async function followUpObjections(deps: ReminderDeps, { findings, attemptEach }:
   const open = groupObjections(await deps.nominations.listOpenObjections());
   const records = open.map((objections) => ({ id: objections[0].nominationId, objections }));
   const sent = await attemptEach("Remind of objection", records, async ({ id, objections }) => {
-    const record = { objections, nomination: await deps.nominations.find(id) };
-    return followUp(deps, findings, { type: "objection", id, record });
+    const nomination = await deps.nominations.find(id);
+    const season = nomination && (await deps.registry.findSeason(nomination.seasonId));
+    return followUp(deps, findings, { type: "objection", id, record: { objections, nomination, season } });
   });
   return sum(sent);
 }

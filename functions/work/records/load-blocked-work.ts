@@ -29,13 +29,25 @@ export async function loadBlockedWork(
   return markCut(work, ids.length > maxRows.blocked);
 }
 
-/** For one person's tasks, it reads only the nominations that may be their own case. */
+/** More whole nominations could exceed a home page's budget. */
+const maxObjectedRead = 15;
+
+/**
+ * For one person's tasks, it reads only the first nominations, which give the council's day, and those that may be
+ * their own case.
+ */
 export async function loadObjectionWork(deps: WorkDeps, open: readonly Objection[], judge?: Judge): Promise<Work[]> {
   const lists = groupObjections(open);
-  const needed = lists.filter(([first]) => !judge || mayBeOwnCase([first.nominee], judge));
+  const needed = lists.filter(
+    ([first], index) => !judge || index < maxObjectedRead || mayBeOwnCase([first.nominee], judge),
+  );
   const found = await deps.nominations.findMany(needed.map(([first]) => first.nominationId));
+  const seasonIds = new Set(found.map(({ seasonId }) => seasonId));
+  const seasons = await Promise.all([...seasonIds].map((id) => deps.registry.findSeason(id)));
+
   return lists.flatMap((objections) => {
     const nomination = found.find(({ id }) => id === objections[0].nominationId);
-    return listWork("objection", { objections, nomination }, deps.clock.now());
+    const season = seasons.find((one) => one?.id === nomination?.seasonId);
+    return listWork("objection", { objections, nomination, season }, deps.clock.now());
   });
 }

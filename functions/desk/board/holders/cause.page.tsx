@@ -14,9 +14,7 @@ import { deskMessages } from "../desk.messages.ts";
 import type { StalledRow } from "../desk.rules.ts";
 import type { Cause } from "./causes.rules.ts";
 import type { HolderRow } from "./holder-rows.rules.ts";
-
-/** How many nominations a holder's row names under one cause. */
-export const maxExamples = 3;
+import { maxExamples } from "./holder.rules.ts";
 
 type CauseProps = {
   readonly cause: Cause;

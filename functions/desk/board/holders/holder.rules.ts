@@ -24,3 +24,6 @@ export type Holder = {
 export type CauseContext = Omit<HelpFacts, "queueHead" | "stall" | "wait"> & { readonly language: Language };
 
 export const hasVacantSeat = ({ seat, people }: Holder): boolean => seat !== undefined && people.length === 0;
+
+/** How many nominations a holder's row names under one cause or warning. */
+export const maxExamples = 3;

@@ -1,18 +1,25 @@
 // @module-tag premerge
 
+import { parse } from "node-html-parser";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { listNominations } from "#functions/api/list-nominations.ts";
 import { freezeNomination } from "#functions/desk/actions/freeze/freeze-nomination.handler.ts";
 import { downloadDesk } from "#functions/desk/board/download-desk.handler.ts";
+import { maxNamedDossiers } from "#functions/desk/board/named/named-dossiers.rules.ts";
+import { showDesk } from "#functions/desk/board/show-desk.handler.ts";
+import { showHome } from "#functions/home/show-home.handler.ts";
 import { awaitRevision } from "#functions/nomination-steps/await-revision.handler.ts";
 import { openStage } from "#functions/nomination-steps/open-stage.handler.ts";
 import { buildReturnNotice } from "#functions/nominations/letters/return-notice.rules.ts";
 import type { StageName } from "#schemas/catalogue/stages.ts";
 import { awardsOfficeAt } from "#schemas/law/legal-register.rules.ts";
+import { deskSeat } from "#schemas/work/obligation.ts";
+import { storeRange } from "#test/functions/home/home-fixture.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
+import { parsePage } from "#test/support/page-reader.ts";
 import { signedInAs } from "#test/support/sample-registry.ts";
 
 const id = anId("n", 1);
@@ -103,4 +110,48 @@ it.each([
   });
   const printed = notice!.parts.flatMap(({ paragraphs }) => paragraphs).find((text) => text.includes("Để kịp"));
   expect(printed?.match(/chậm nhất[^.]+/u)?.[0]).toBe(sentence);
+});
+
+it.each([
+  { today: "2022-10-27", isNamed: true },
+  { today: "2022-10-26", isNamed: false },
+])("names the last day in the task of an objection of $today: $isNamed", async ({ today, isNamed }) => {
+  await reach("appraisal");
+  setDay(today);
+  const before = (await deps.nominations.find(id))!;
+  const at = deps.clock.now();
+  const objection = { nominationId: id, number: 1, name: "Ksor Phản", email: "phan@example.com", text: "Sai.", at };
+  const objections = [{ ...objection, nominee: before.nominee.name }];
+  await deps.nominations.save({ before, after: { ...before, objected: at }, events: [], objections });
+
+  const { text } = parsePage(await showHome(deps, aSignedInRequest(desk)));
+  expect([/phản đối/u.test(text), text.includes("Để kịp họp: 31/10/2022")]).toEqual([true, isNamed]);
+});
+
+describe("the large board", () => {
+  const readRow = async (name: string) => {
+    const board = parse(String((await showDesk(deps, aSignedInRequest(desk))).body));
+    return board.querySelectorAll(".holders > li").find((row) => row.querySelector("h3")?.text.includes(name))?.text;
+  };
+  const fillBoard = () =>
+    storeRange(11, 10 + maxNamedDossiers, (number) => {
+      const changes = { id: anId("n", number), holder: deskSeat, due: "2022-12-01T16:59:59.999Z" };
+      return deps.nominations.save({ after: aNominationInStage(deps.clock.now(), ["appraisal"], changes), events: [] });
+    });
+
+  it("gives the phone of a unit whose returned dossier may miss the council", async () => {
+    await deps.registry.savePhone("hoa", "0912345678");
+    await reach("province-review", awaitRevision);
+    await fillBoard();
+    expect(await readRow("Chờ bổ sung")).toMatch(/Có thể lỡ họp Hội đồng: 1.*HTX Pô Kô.*Y Hoa · 0912 345 678/su);
+  });
+
+  it("gives the phone of a leader whose vote closes too late", async () => {
+    await deps.registry.savePhone("an-lam-dong", "0912345678");
+    await reach("cluster-vote");
+    setDay("2022-10-14");
+    await deps.open(1, { date: "2022-10-19" });
+    await fillBoard();
+    expect(await readRow((await deps.loadSession(1)).title)).toMatch(/0912 345 678.*Có thể lỡ họp Hội đồng: 1/su);
+  });
 });
