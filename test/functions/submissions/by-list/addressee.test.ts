@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
-import { isPassedOn, suggestIssuer } from "#functions/submissions/draw/addressee.rules.ts";
+import { getDefaultAddressee, isPassedOn, suggestIssuer } from "#functions/submissions/draw/addressee.rules.ts";
+import { nationalAllianceId } from "#schemas/catalogue/national-alliance.ts";
 import { aSubmissionDocument } from "#test/support/a-submission.ts";
+import { sampleRegistry } from "#test/support/sample-registry.ts";
 
 it.each([
   ["MERIT_PROVINCE", "Chủ tịch Ủy ban nhân dân tỉnh Gia Lai", "the grantor"],
@@ -40,4 +42,13 @@ it.each([
   const { paragraphs } = aSubmissionDocument({ addressee, nominations: [{ award: "MERIT_PROVINCE", nominee }] });
   expect(paragraphs[0]).toContain(`${addressee} ${request}`);
   expect(paragraphs.at(-1)).toBe(`Kính trình ${addressee} ${closing}`);
+});
+
+it.each([
+  ["lm-kon-tum", "MERIT_PM", "Chủ tịch Ủy ban nhân dân tỉnh Kon Tum"],
+  ["lm-kon-tum", "MEDAL_COOP_PAPER", "Liên minh Hợp tác xã Việt Nam"],
+  [nationalAllianceId, "MERIT_PM", "Thủ tướng Chính phủ"],
+] as const)("addresses a proposal of %s for %s to %s by default", (id, award, addressee) => {
+  const alliance = sampleRegistry.organisations.find((one) => one.id === id)!;
+  expect(getDefaultAddressee(alliance, award)).toBe(addressee);
 });
