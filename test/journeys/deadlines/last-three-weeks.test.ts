@@ -11,7 +11,11 @@ import { submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
 import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { castByMail, closeSession } from "#infra/scenarios/demo/steps/vote.ts";
 import { accepted } from "#test/rehearsal/cases.ts";
-import { createSubmittedNomination, type NominationOptions, type TestNomination } from "../support/create-nomination.ts";
+import {
+  createSubmittedNomination,
+  type NominationOptions,
+  type TestNomination,
+} from "../support/create-nomination.ts";
 import { type SeasonHost, startSeasonHost } from "../support/season-host.ts";
 
 const season = "co-thi-dua-2022";
