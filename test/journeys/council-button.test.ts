@@ -2,21 +2,12 @@
 
 import { expect, it } from "vitest";
 import { openCouncilBallot } from "#infra/scenarios/demo/council-ballot.ts";
-import { demoUsers, tourActors } from "#infra/scenarios/demo/demo-users.ts";
-import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
+import { tourActors } from "#infra/scenarios/demo/demo-users.ts";
 import { readProgress, stepNames } from "#infra/scenarios/tour/progress.ts";
 import { playStep } from "#infra/scenarios/tour/steps.ts";
 import { createRun } from "#infra/scenarios/tour/tour-run.ts";
-import { createSubmittedNomination } from "./support/create-nomination.ts";
+import { bringToCouncil } from "./support/create-nomination.ts";
 import { type SeasonHost, startSeasonHost } from "./support/season-host.ts";
-
-async function bringToCouncil(host: SeasonHost, person: string) {
-  await createSubmittedNomination(host, { season: "bang-khen-2022", person });
-  for (const reviewer of [demoUsers.reviewerIn["Gia Lai"], demoUsers.desk]) {
-    await reviewByMail(host.url, reviewer, person, { answer: "approve" });
-    await host.settled();
-  }
-}
 
 const press = (host: SeasonHost) =>
   openCouncilBallot(host.url, tourActors["council-vote"], new Date(host.clock.now()).toISOString());

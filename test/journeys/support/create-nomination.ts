@@ -1,7 +1,9 @@
 import type { Host } from "#infra/local/host/host.ts";
+import { demoUsers } from "#infra/scenarios/demo/demo-users.ts";
 import { buildNominationInput, readDemoNominees } from "#infra/scenarios/demo/nominees.ts";
 import { readSampleDossier } from "#infra/scenarios/demo/sample-documents.ts";
 import { completeDossier, draftNomination, submitNomination } from "#infra/scenarios/demo/steps/nominate.ts";
+import { reviewByMail } from "#infra/scenarios/demo/steps/reviews.ts";
 import { type AwardCode, isNationalAward } from "#schemas/catalogue/awards.ts";
 
 /** The nominee: a demo organisation, or a person in it. */
@@ -58,3 +60,12 @@ export const createSubmittedNomination = async (
   await season.settled();
   return created;
 };
+
+/** Submits a nomination and passes both of its reviews, so that it waits for the council. */
+export async function bringToCouncil(host: Pick<Host, "settled" | "url">, person: string): Promise<void> {
+  await createSubmittedNomination(host, { season: "bang-khen-2022", person });
+  for (const reviewer of [demoUsers.reviewerIn["Gia Lai"], demoUsers.desk]) {
+    await reviewByMail(host.url, reviewer, person, { answer: "approve" });
+    await host.settled();
+  }
+}
