@@ -82,9 +82,10 @@ type PendingDecisionProps = PendingSignature & { readonly now: Instant; readonly
 function PendingDecision({ decision, missed, proofreadUntil, isUnasked = false, now, isFirst }: PendingDecisionProps) {
   const { language } = usePageContext();
   const messages = pendingSignatureMessages[language];
+  // Two drafts of one award have the same heading, so it cannot name a landmark.
   return (
-    <section aria-labelledby={decision.id}>
-      <h2 id={decision.id}>{decisionLabel(decision, language)}</h2>
+    <section>
+      <h2>{decisionLabel(decision, language)}</h2>
       {proofreadUntil !== undefined && <p>{messages.proofreading(formatDateTime(proofreadUntil, language))}</p>}
       <SummaryList
         rows={[
