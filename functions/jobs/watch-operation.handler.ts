@@ -15,11 +15,13 @@ import {
 } from "#functions/votes/session/manage/downtime.rules.ts";
 import { extendForDowntime } from "#functions/votes/session/manage/extend-for-downtime.ts";
 import { wakeSession } from "#functions/votes/session/manage/wake-session.ts";
+import { isRepeatOf } from "#functions/votes/session/meeting/repeat.rules.ts";
 import { countWarnedExtensions, findSilence, isTimeToWarn, silenceOf } from "#functions/votes/turnout/silence.rules.ts";
 import { loadOrganisers, warnOfSilence } from "#functions/votes/turnout/warn-of-silence.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import { type Outage, type SilentVote, WatchOperationInput, WatchOperationOutput } from "#schemas/runtime/operation.ts";
 import { addSeconds } from "#schemas/values/dates.ts";
+import type { SessionSummary } from "#schemas/votes/session.ts";
 import { recordLostWork } from "./lost-work/record-lost-work.ts";
 import { watchCertificate } from "./watch-certificate.ts";
 
@@ -186,19 +188,29 @@ const notifyDeputies = (deps: WatchDeps, id: Id): Promise<void> =>
 /** Checks the open votes and those that were silent before, and warns of each silence once. */
 async function findSilentVotes(
   deps: WatchDeps,
-  open: readonly { readonly id: Id }[],
+  open: readonly SessionSummary[],
   known: readonly SilentVote[],
 ): Promise<SilentVote[]> {
   const now = deps.clock.now();
   const ids = new Set([...known.map(({ sessionId }) => sessionId), ...open.map(({ id }) => id)]);
-  const checked = await mapInBatches([...ids], (id) => {
+  const checked = await mapInBatches([...ids], async (id) => {
     const before = known.find(({ sessionId }) => sessionId === id);
-    return checkVote(deps, id, before, now).catch((error: unknown) => {
+    try {
+      return (await isBeingRepeated(deps, id, open)) ? [] : await checkVote(deps, id, before, now);
+    } catch (error) {
       reportFailure(error, { metric: "FollowUpFailures", operation: "Check vote", recordId: id });
       return before ? [before] : [];
-    });
+    }
   });
   return checked.flat();
+}
+
+/** The warning after a vote without ballots asks for another vote, so it ends with that. */
+async function isBeingRepeated({ sessions }: WatchDeps, id: Id, open: readonly SessionSummary[]): Promise<boolean> {
+  if (open.length === 0 || open.some((vote) => vote.id === id)) return false;
+
+  const ended = await sessions.findHead(id);
+  return ended !== undefined && open.some((vote) => isRepeatOf(ended, vote, ended.listedIds ?? []));
 }
 
 /** Returns the vote if it is silent, and warns its organisers unless `before` shows that they know. */

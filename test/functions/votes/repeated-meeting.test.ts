@@ -4,6 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dynamoMailRecords } from "#functions/adapters/dynamodb/messaging/dynamo-mail-records.ts";
 import { buildPendingMailRecord } from "#functions/adapters/dynamodb/messaging/mail-outbox.ts";
 import { dynamoWorkTable } from "#functions/adapters/dynamodb/work-table.ts";
+import { watchOperation } from "#functions/jobs/watch-operation.handler.ts";
 import { nameDeputyRoute } from "#functions/votes/ballot/deputy/name-deputy.handler.ts";
 import { openSessionRoute } from "#functions/votes/session/open/open-session.handler.ts";
 import { loadSeriousConcerns } from "#functions/votes/session/view/load-serious-concerns.ts";
@@ -55,8 +56,8 @@ beforeEach(() => {
 afterAll(() => deps.close());
 
 const findDeputyInvitation = () => deps.mails.find(({ kind }) => kind === "deputy-asked")!;
-const readSessionPage = async () =>
-  parsePage(await showSession(deps, aSignedInRequest(signedInAs("desk"), { params: { id: firstId } })));
+const readSessionPage = async (personId = "desk") =>
+  parsePage(await showSession(deps, aSignedInRequest(signedInAs(personId), { params: { id: firstId } })));
 
 async function useFirstLink(personId: string, form?: Record<string, string>) {
   const [token = ""] = deps.mailedTokens("ballot", personId);
@@ -69,9 +70,9 @@ async function count(sessionId: string, time: string) {
   await deps.steps.announce({ sessionId });
 }
 
-async function openRepeat() {
+async function openRepeat(date = "2022-10-25") {
   deps.setNow(at("11:40"));
-  await deps.open(2, { title: repeatTitle, date: "2022-10-25", time: "12:10" }, "council");
+  await deps.open(2, { title: repeatTitle, date, time: "12:10" }, "council");
   await deps.steps.invite({ sessionId: repeatId, round: 1, taskToken: "two" });
 }
 
@@ -100,6 +101,32 @@ it("advises the desk to extend a meeting that overruns, and links the form", asy
   expect(text).toContain("Nếu cuộc họp còn thảo luận, xin gia hạn phiên ngay");
   expect(text).not.toContain("thư mời không tới nơi");
   expect(links).toContainEqual({ text: "Gia hạn phiên", href: routes.sessionExtend(firstId) });
+});
+
+describe("the warning that a meeting has closed without a ballot", () => {
+  async function checkAt(time: string) {
+    deps.setNow(at(time));
+    await watchOperation(deps, { outages: [] });
+    const { silentVotes } = await deps.operation.load();
+    const mails = deps.mails.filter(({ subject }) => subject.includes("không có phiếu nào"));
+    return { isOnBoard: silentVotes.length > 0, isEmailed: mails.length > 0 };
+  }
+
+  beforeEach(async () => {
+    await checkAt("11:20");
+    await count(firstId, "11:30");
+  });
+
+  it("is not sent once the repeat is open", async () => {
+    await openRepeat();
+    expect(await checkAt("11:41")).toEqual({ isOnBoard: false, isEmailed: false });
+  });
+
+  it("leaves the desk's board when the repeat opens", async () => {
+    expect(await checkAt("11:35")).toEqual({ isOnBoard: true, isEmailed: true });
+    await openRepeat();
+    expect(await checkAt("11:41")).toMatchObject({ isOnBoard: false });
+  });
 });
 
 it("tells the desk of the time that an outage has given the meeting", async () => {
@@ -144,6 +171,11 @@ describe("after a vote without ballots", () => {
     expect((await readSessionPage()).text).toContain("Xin mở phiên mới");
     await openRepeat();
     expect((await readSessionPage()).text).not.toContain("Xin mở phiên mới");
+  });
+
+  it("leads a member who has signed in to the repeat", async () => {
+    await openRepeat();
+    expect((await readSessionPage("council-1")).links.map(({ href }) => href)).toContain(routes.session(repeatId));
   });
 
   it("names the repeat on a member's old link, without the new ballot", async () => {
@@ -197,16 +229,24 @@ describe("the held emails that a vote had no result", () => {
   beforeEach(async () => {
     await withdrawFirstNominee();
     await count(firstId, "11:30");
-    await openRepeat();
   });
 
-  it("stay while the repeat has none either", async () => {
-    expect(await listTold()).toEqual([1, 1, 1]);
+  it.each([
+    ["are dropped while the meeting repeats the vote", "2022-10-25", [0, 0, 0]],
+    ["stay while a repeat of several days is open", "2022-10-28", [1, 1, 1]],
+  ])("%s", async (_case, closingDay, told) => {
+    await openRepeat(closingDay);
+    expect(await listTold()).toEqual(told);
+  });
+
+  it("stay if the repeat has none either", async () => {
+    await openRepeat();
     await count(repeatId, "12:10");
     expect(await listTold()).toEqual([2, 1, 2]);
   });
 
   it("are dropped once the repeat has decided", async () => {
+    await openRepeat();
     for (const number of [1, 2, 3, 4, 5]) await deps.cast(`council-${number}`, agreeTo(2));
     await count(repeatId, "11:50");
     await moveToDecision(anId("n", 2));

@@ -7,6 +7,12 @@ import type { Candidate, Session, SessionSummary } from "#schemas/votes/session.
 import { isVoteAtMeeting } from "../schedule.rules.ts";
 import { findTableNumbers } from "../view/list-order.rules.ts";
 
+/** Whether a later vote of the same body lists one of these nominees. */
+export const isRepeatOf = (earlier: SessionSummary, vote: SessionSummary, nominationIds: readonly Id[]): boolean =>
+  vote.body === earlier.body &&
+  vote.opensAt > earlier.opensAt &&
+  (vote.listedIds ?? []).some((id) => nominationIds.includes(id));
+
 /** Finds the latest ended vote that listed one of these nominations. */
 export function findRepeatedVote(
   earlier: readonly SessionSummary[],

@@ -6,6 +6,7 @@ import { isBlocked } from "#schemas/rules/blocks.rules.ts";
 import { isSessionUnfinished } from "#schemas/rules/votes/rounds.rules.ts";
 import type { Session } from "#schemas/votes/session.ts";
 import { finalResults } from "../../results/results.rules.ts";
+import { loadRunningRepeats } from "../meeting/load-running-repeats.ts";
 import { voteStageForBody } from "../session-body.rules.ts";
 import { maxNomineesPerSession } from "../session-nominations.ts";
 import type { NextVote } from "./next-vote.page.tsx";
@@ -31,6 +32,11 @@ export async function loadNextVote(
     running: running.filter((next) => waiting.some((nomination) => isOnList(next, nomination))),
     waitingNames: unlisted.filter(canBeListed).map(({ nominee }) => nominee.name),
   };
+}
+
+/** A reader who opens no vote is only led to the repeat. */
+export async function loadNextVoteForMember(deps: Pick<Deps, "sessions">, session: Session): Promise<NextVote> {
+  return { running: await loadRunningRepeats(deps, session), waitingNames: [] };
 }
 
 /** A session records whom it kept back only for limited places, and never who arrived while it was open. */
