@@ -39,7 +39,7 @@ export function findEarlierCancellations(
 
 /** A cluster or bloc, with the units that are its members today, and its sessions in the season. */
 type VotingGroup = Pick<Cluster, "allianceId"> & {
-  readonly members: readonly Pick<Organisation, "id" | "province">[];
+  readonly members: readonly Pick<Organisation, "id" | "kind" | "province">[];
   readonly sessions: readonly Session[];
 };
 

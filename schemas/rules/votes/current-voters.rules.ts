@@ -2,6 +2,7 @@ import { nationalAllianceId } from "../../catalogue/national-alliance.ts";
 import type { Organisation } from "../../registry/registry.ts";
 import { mayBeSameSpelling, stripTitles } from "../../values/normalise-text.ts";
 import type { Candidate, Session, Voter } from "../../votes/session.ts";
+import { belongsToProvince } from "../registry/national-unit.rules.ts";
 
 /** The fields of a voter that belong to the person rather than the seat. */
 export type VoterIdentity = Pick<Voter, "personId" | "name" | "email" | "recusedFrom">;
@@ -27,7 +28,7 @@ export const withCurrentHolders = (session: Session): Session => ({
   }),
 });
 
-type VotingUnit = Pick<Organisation, "id" | "province"> & Partial<Pick<Organisation, "predecessors">>;
+type VotingUnit = Pick<Organisation, "id" | "kind" | "province"> & Partial<Pick<Organisation, "predecessors">>;
 
 type Named = Pick<Voter, "name" | "personId">;
 
@@ -59,14 +60,15 @@ export function findRecusals(
 /**
  * Whether a nominee comes from an organisation, from one that merges into it, or from its province. The national alliance
  * counts as none, since the whole council belongs to it. Nor does any province in a bloc, whose members all share one.
+ * A national unit has no province, whether it is the voter's or the nominee's.
  */
 export function isOwnNominee(
   unit: VotingUnit,
-  { organisationId, province }: Pick<Candidate, "organisationId" | "province">,
+  { organisationId, province, isNational }: Pick<Candidate, "isNational" | "organisationId" | "province">,
   { allianceId }: Pick<Session, "allianceId">,
 ): boolean {
   if (unit.id === nationalAllianceId || organisationId === nationalAllianceId) return false;
 
   const isOfUnit = [unit.id, ...(unit.predecessors ?? [])].includes(organisationId);
-  return isOfUnit || (allianceId === undefined && unit.province === province);
+  return isOfUnit || (allianceId === undefined && !isNational && belongsToProvince(unit, province));
 }
