@@ -114,6 +114,8 @@ it.each<[List, string, Sheet, string[]]>([
   ["nominees", "bare numbers", { column: ["Ghi chú", "0905 123 456", "12"] }, []],
   ["nominees", "a bare mark", { column: ["Ghi chú", "?", "-"] }, ["1. Y Lan ?"]],
   ["nominees", "a full column of addresses", { column: ["Địa chỉ", "Thôn 1", "Ia Chim", "Đắk Hà", "Sa Thầy"] }, []],
+  ["staff", "a full column of homes", { column: ["Nơi ở hiện nay", "Thôn 1", "Ia Chim", "Đắk Hà", "Sa Thầy"] }, []],
+  ["commendations", "a column of homes", { column: ["Hộ khẩu thường trú", "Thôn 1", "Ia Chim"] }, []],
   [
     "nominees",
     "words in a mostly empty column",
