@@ -146,6 +146,28 @@ describe("the large board", () => {
     expect(await readRow("Chờ bổ sung")).toMatch(/Có thể lỡ họp Hội đồng: 1.*HTX Pô Kô.*Y Hoa · 0912 345 678/su);
   });
 
+  it("names a dossier once, although it is late and may miss the council", async () => {
+    const late = aNominationInStage(deps.clock.now(), route, {
+      holder: { role: "reviewer", organisationId: "lm-kon-tum" },
+      due: "2022-10-07T16:59:59.999Z",
+    });
+    await deps.nominations.save({ after: late, events: [] });
+    await fillBoard();
+    const row = await readRow("Kon Tum");
+    expect(row?.match(/Có thể lỡ họp Hội đồng: 1|HTX Pô Kô/gu)).toEqual(["Có thể lỡ họp Hội đồng: 1", "HTX Pô Kô"]);
+  });
+
+  it("counts the desk's whole queue, also what is due before the last day", async () => {
+    const early = aNominationInStage(deps.clock.now(), ["appraisal"], {
+      holder: deskSeat,
+      due: "2022-10-20T16:59:59.999Z",
+    });
+    await deps.nominations.save({ after: early, events: [] });
+    await fillBoard();
+    const { text } = parsePage(await showDesk(deps, aSignedInRequest(desk)));
+    expect(text).toContain("Còn 26 hồ sơ cần thẩm định xong chậm nhất ngày 31/10/2022");
+  });
+
   it("gives the phone of a leader whose vote closes too late", async () => {
     await deps.registry.savePhone("an-lam-dong", "0912345678");
     await reach("cluster-vote");

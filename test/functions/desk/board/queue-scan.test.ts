@@ -92,6 +92,11 @@ it.each([
   expect(planScan(shown[0]!, shown, [...shown, ...others])).toMatchObject({ queue, scanSize });
 });
 
+it("takes no stage's queue for the votes of two clusters", () => {
+  const shown = ["tay-nguyen", "tay-bac"].map((clusterId) => atDesk(1, { awaited: "cluster-vote", clusterId }));
+  expect(planScan(shown[0]!, shown, [...shown, atDesk(800, atVote)]).queue.of).toBe("seat");
+});
+
 it("counts as wanted only what the first counter's queue has", () => {
   const shown = [atDesk(3), atDesk(5, atVote)];
   expect(planScan(shown[0]!, shown, shown).wanted).toEqual([atDesk(3)]);
