@@ -3,8 +3,9 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Id, Instant } from "#schemas/primitives.ts";
 import type { BlocMeeting } from "#schemas/votes/bloc-meeting.ts";
-import type { Session, SessionHead, SessionSummary, SummaryWithCancellation } from "#schemas/votes/session.ts";
+import type { Session, SessionHead, SessionSummary } from "#schemas/votes/session.ts";
 import type { SignedMinutes } from "#schemas/votes/signed-minutes.ts";
+import type { SummaryWithCancellation } from "#schemas/votes/summary-with-cancellation.ts";
 import type { FollowUpKind } from "#schemas/work/follow-up.ts";
 import type { Lagging, Page } from "../paging.ts";
 

@@ -3,7 +3,8 @@ import type { ListedNomination } from "#schemas/nominations/nomination.ts";
 import type { Cluster, Organisation } from "#schemas/registry/registry.ts";
 import { isOwnNominee, withCurrentHolders } from "#schemas/rules/votes/current-voters.rules.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
-import type { Session, SummaryWithCancellation } from "#schemas/votes/session.ts";
+import type { Session } from "#schemas/votes/session.ts";
+import type { SummaryWithCancellation } from "#schemas/votes/summary-with-cancellation.ts";
 
 /** `voted`: the person is one of the voters. `again`: an earlier session on the same nominees was cancelled. */
 export type CancelRestriction = "voted" | "again";
