@@ -1,6 +1,8 @@
 import { buildMailsForOfficers } from "#functions/nominations/dossier/recipients.ts";
+import { isKeptBack } from "#functions/nominations/stages/waiting.rules.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
 import type { Deps } from "#functions/ports/deps.ts";
+import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Session, SessionSummary } from "#schemas/votes/session.ts";
 import { voteStageForBody } from "../session-body.rules.ts";
 import { buildDeferredMail } from "./deferred.mails.ts";
@@ -15,7 +17,7 @@ export async function notifyDeferredNominations(
 ): Promise<void> {
   const nominees = session.keptBack?.nominees ?? [];
   if (nominees.length === 0) return;
-  const { sessions } = await deps.sessions.listByBody(
+  const { sessions, summaries } = await deps.sessions.listByBody(
     session,
     (other) => other.state !== "cancelled" && openedAt(other) > openedAt(session),
   );
@@ -28,10 +30,26 @@ export async function notifyDeferredNominations(
     ({ state, route, current }) =>
       state === "in-stage" && route[current]?.name === voteStageForBody({ kind: session.body }),
   );
-  const mails = await mapInBatches(stillWaiting, (nomination) =>
-    buildMailsForOfficers(deps, nomination, (facts) => buildDeferredMail(facts, session)),
-  );
+  const mails = await mapInBatches(stillWaiting, (nomination) => {
+    const keeper = findFirstKeeper(nomination, session, summaries);
+    return buildMailsForOfficers(deps, nomination, (facts) => buildDeferredMail(facts, keeper));
+  });
   await deps.mailer.send(...mails.flat());
+}
+
+/**
+ * A meeting's second vote repeats the first one's reason. Both then build the same email, which is sent once. A vote
+ * that gives away more of the limited places is news.
+ */
+function findFirstKeeper(nomination: Nomination, session: Session, all: readonly SessionSummary[]): SessionSummary {
+  if (session.flagPlaces !== undefined) return session;
+
+  const isSameDeferral = (other: SessionSummary) =>
+    other.state !== "cancelled" &&
+    other.closesAt >= openedAt(session) &&
+    other.keptBack?.reason === session.keptBack?.reason &&
+    isKeptBack(other, nomination);
+  return all.filter(isSameDeferral).toSorted((a, b) => openedAt(a).localeCompare(openedAt(b)))[0] ?? session;
 }
 
 const openedAt = ({ calledAt, opensAt }: SessionSummary) => calledAt ?? opensAt;

@@ -68,4 +68,10 @@ it("notifies a deferred unit of an award without a quota at the announcement, un
   await deps.steps.announce({ sessionId: anId("s", 4) });
   await deps.steps.announce({ sessionId: anId("s", 4) });
   expect(deferralNotices().slice(before.length)).toEqual([anId("n", 6)]);
+
+  // The meeting's second vote kept it back for the same reason, which is no news.
+  await deps.steps.invite({ sessionId: anId("s", 5), round: 1, taskToken: "five" });
+  await deps.steps.tally({ sessionId: anId("s", 5), round: 1 });
+  await deps.steps.announce({ sessionId: anId("s", 5) });
+  expect(deferralNotices().slice(before.length)).toEqual([anId("n", 6)]);
 });
