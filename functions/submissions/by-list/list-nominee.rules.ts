@@ -14,12 +14,12 @@ import {
 import { type Awardee, type AwardeeProblem, readAwardee } from "../awardee-rows/read-awardee.rules.ts";
 import { isAddress } from "../awardee-rows/unit-spelling.rules.ts";
 import { beginsWithPost } from "../awardee-rows/workplaces.rules.ts";
-import { type commendationMessages, maxLongNameChars, maxNameChars } from "./commendation.messages.ts";
+import { type byListMessages, maxLongNameChars, maxNameChars } from "./by-list.messages.ts";
 import { withoutAnother } from "./list-namesakes.rules.ts";
 import { readOutsiderKind } from "./list-outsiders.rules.ts";
 import type { ListColumn, ListRow } from "./list-sheet.rules.ts";
 
-type Problem = keyof (typeof commendationMessages)["vi"]["problems"];
+type Problem = keyof (typeof byListMessages)["vi"]["problems"];
 export type ColumnProblem = readonly [column: ListColumn, problem: Problem];
 
 export type ListUnits = {

@@ -3,7 +3,7 @@ import { normaliseForSearch } from "#schemas/values/normalise-text.ts";
 import { namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
 import type { AskedRow } from "../awardee-rows/unit-questions.rules.ts";
 import { beginsWithPost } from "../awardee-rows/workplaces.rules.ts";
-import { outsiderMarks } from "./commendation.messages.ts";
+import { outsiderMarks } from "./by-list.messages.ts";
 import type { ListRow } from "./list-sheet.rules.ts";
 
 const kindsByMark = new Map(

@@ -10,7 +10,7 @@ import { hintsAtRefusal } from "../awardee-rows/refusal-words.rules.ts";
 import { joinRemarks, readHeading, readRemarkCells } from "../awardee-rows/remarks.rules.ts";
 import { createRowRemarkReader } from "../awardee-rows/row-remarks.rules.ts";
 import { type Footnote, quoteFootnote, readSheetNotes, type SheetHeader } from "../awardee-rows/sheet-notes.rules.ts";
-import { listSheetText } from "./commendation.messages.ts";
+import { listSheetText } from "./by-list.messages.ts";
 
 const ownColumns = ["name", "unit", "position", "merit"] as const;
 type RemarkedRow = Pick<

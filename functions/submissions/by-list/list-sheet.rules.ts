@@ -21,7 +21,7 @@ import { Line } from "#schemas/primitives.ts";
 import { maxSubmissionEntries } from "#schemas/submissions/province-submission.ts";
 import type { PersonName } from "#schemas/values/person-name.ts";
 import { joinNameLines, namesCollective, readTitledName, splitPersonCell } from "../awardee-rows/person-cell.rules.ts";
-import { listSheetText } from "./commendation.messages.ts";
+import { listSheetText } from "./by-list.messages.ts";
 import { readListRemarks, withoutNotes } from "./list-remarks.rules.ts";
 
 const columns = ["name", "unit", "position", "merit", "salutation"] as const;
@@ -29,11 +29,11 @@ type SheetColumn = (typeof columns)[number];
 /** A typed line has Ông or Bà before its name. */
 export type ListColumn = Exclude<SheetColumn, "salutation">;
 
-/** One commendation as it was written. `at` names a cell or a typed line. */
+/** One nominee as it was written. `at` names a cell or a typed line. */
 export type ListRow = Readonly<Record<ListColumn, string>> & {
   readonly at: (column: ListColumn) => string;
   readonly isUnnumbered?: boolean;
-  /** What the sheet may say against commending this row. Its line keeps that in square brackets, until she answers. */
+  /** What the sheet may say against awarding this row. Its line keeps that in square brackets, until she answers. */
   readonly remark?: string | undefined;
 };
 

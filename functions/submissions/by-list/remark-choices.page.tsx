@@ -1,7 +1,7 @@
 import { BulletList } from "#functions/platform/components/bullet-list.tsx";
 import { CheckboxGroup, RadioGroup } from "#functions/platform/components/forms/choices.tsx";
 import type { FieldError } from "#functions/platform/components/forms/field.tsx";
-import type { ListMessages } from "./commendation.messages.ts";
+import type { ListMessages } from "./by-list.messages.ts";
 import type { RemarkChoice } from "./list-choices.rules.ts";
 
 type Shared = { readonly messages: ListMessages["remarks"]; readonly errors: readonly FieldError[] };

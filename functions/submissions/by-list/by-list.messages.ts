@@ -34,7 +34,7 @@ export const listSheetText = {
 
 const exampleLine = "Lê Văn An; HTX Nông nghiệp Hương Sen; Giám đốc; Dẫn đầu về liên kết tiêu thụ nông sản";
 
-export const commendationMessages = defineMessages({
+export const byListMessages = defineMessages({
   vi: {
     title: "Tặng giấy khen theo danh sách",
     lead: "Gõ vài dòng hoặc tải lên một bảng tính. Hệ thống soạn quyết định và các giấy khen để in, ký và đóng dấu.",
@@ -222,10 +222,10 @@ const proposalListMessages = defineMessages({
   },
 });
 
-export type ListMessages = (typeof commendationMessages)["vi"];
+export type ListMessages = (typeof byListMessages)["vi"];
 
 export function getListMessages(language: Language, award: AwardCode): ListMessages {
-  const messages = commendationMessages[language];
+  const messages = byListMessages[language];
   if (award === "COMMENDATION") return messages;
   const { title, remarks, ...texts } = proposalListMessages[language];
   return {

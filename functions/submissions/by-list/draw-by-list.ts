@@ -28,8 +28,8 @@ import {
   suggestIssuerCode,
 } from "../submission-forms.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
-import { CommendByListPage, type CommendByListProps } from "./commend-by-list.page.tsx";
-import { commendationMessages, getListMessages, listSheetText } from "./commendation.messages.ts";
+import { byListMessages, getListMessages, listSheetText } from "./by-list.messages.ts";
+import { DrawByListPage, type DrawByListProps } from "./draw-by-list.page.tsx";
 import { judgeList } from "./judge-list.ts";
 import { applyRemarkAnswers, listRemarkChoices } from "./list-choices.rules.ts";
 import { findExcess, formatListLines, parseFootnotes, parseListLines } from "./list-lines.rules.ts";
@@ -42,12 +42,11 @@ type ListDeps = DrawDeps & JudgeDeps & Pick<Deps, "makeWorkbook" | "nominations"
 type OwnSeason = Awaited<ReturnType<typeof loadOwnSeason>>;
 
 /**
- * Draws a decision and its certificates from a list, for the season in `?commend=`. The rows become no nominations, so
- * a long list starts no workflow and fills no shared queue. A row takes its nominee's waiting dossier, so that the
- * decision ends it. With another body's `?award=`, it draws a proposal instead, which takes no dossier. With `?draft=`,
- * it replaces that unsigned list.
+ * Draws a paper from a list, for the season in `?commend=` and the award in `?award=`. The rows become no nominations,
+ * so a long list starts no workflow and fills no shared queue. The commendation, which is the default, gets a decision
+ * that also ends its nominees' waiting dossiers. Any other award gets a proposal. `?draft=` replaces that unsigned list.
  */
-export async function commendByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
+export async function drawByList(deps: ListDeps, request: SenderRequest): Promise<Reply> {
   const own = await loadOwnSeason(deps, request);
 
   if (request.method !== "GET") return drawFromList(deps, request, own);
@@ -77,7 +76,7 @@ async function showListForm(deps: ListDeps, { pageContext }: SenderRequest, own:
   const stored = source && (await deps.files.download(source.key, source.versionId));
   const lines = typeof stored === "object" ? new TextDecoder().decode(stored.bytes) : "";
 
-  return htmlReply(pageContext, CommendByListPage, { season, award, draftId: draft?.id, form, lines });
+  return htmlReply(pageContext, DrawByListPage, { season, award, draftId: draft?.id, form, lines });
 }
 
 async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeason): Promise<Reply> {
@@ -93,8 +92,8 @@ async function drawFromList(deps: ListDeps, request: SenderRequest, own: OwnSeas
   const typed = request.form.get("lines") ?? "";
   const file = await readListFile(deps, request.readUpload, award);
   const { notes } = file;
-  const show = (shown: Partial<CommendByListProps>, status = 422) =>
-    htmlReply(pageContext, CommendByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
+  const show = (shown: Partial<DrawByListProps>, status = 422) =>
+    htmlReply(pageContext, DrawByListPage, { ...props, form, notes, lines: typed, ...shown }, status);
   if (file.outcome !== "read" && file.outcome !== "none") return show({ refusal: file });
   const sizeError = file.outcome === "read" ? undefined : describeExcess(typed, language, award);
   if (sizeError !== undefined) return show({ linesError: sizeError });
@@ -164,14 +163,14 @@ function describeExcess(typed: string, language: Language, award: AwardCode): st
 
 /** A browser forgets the chosen file, so its rows come back as lines. */
 function answerSheet(sheet: SheetList, context: ListContext, language: Language) {
-  const rows = answerListQuestions(sheet.rows, context, commendationMessages[language].line);
+  const rows = answerListQuestions(sheet.rows, context, byListMessages[language].line);
   return { rows, lines: formatListLines(rows, context.findUnits, sheet.footnotes) };
 }
 
 /** Writes the form's answers into the lines, so that they are not asked for again. */
 function answerLines(typed: string, context: ListContext, language: Language) {
   const { findUnits, answers, sha256 } = context;
-  const nameLine = commendationMessages[language].line;
+  const nameLine = byListMessages[language].line;
   const answered = applyRemarkAnswers(typed, answers, sha256);
   const written = parseListLines(answered, findUnits, nameLine);
   const rows = answerListQuestions(written, context, nameLine);

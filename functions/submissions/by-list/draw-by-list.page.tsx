@@ -21,13 +21,13 @@ import { unitQuestionMessages } from "../awardee-rows/unit-questions.messages.ts
 import { UnitQuestionField } from "../awardee-rows/unit-questions.page.tsx";
 import { formatListQuery, getSubmissionKind } from "../paper-entries.rules.ts";
 import { getSubmissionMessages } from "../submission.messages.ts";
+import { getListMessages } from "./by-list.messages.ts";
 import type { ListProblem } from "./check-list.rules.ts";
-import { getListMessages } from "./commendation.messages.ts";
 import type { RemarkChoice } from "./list-choices.rules.ts";
 import { type ListQuestion, isAnsweredByQuestion } from "./list-questions.rules.ts";
 import { RemarkChoices } from "./remark-choices.page.tsx";
 
-export type CommendByListProps = {
+export type DrawByListProps = {
   readonly season: Season;
   readonly award: AwardCode;
   /** The unsigned list that is being drawn again. */
@@ -44,7 +44,7 @@ export type CommendByListProps = {
   readonly notes?: readonly TableNote[];
 };
 
-export function CommendByListPage(props: CommendByListProps) {
+export function DrawByListPage(props: DrawByListProps) {
   const pageContext = usePageContext();
   const { season, award, draftId, form, questions = [], remarkChoices = [], notes = [] } = props;
   const { language } = pageContext;
@@ -133,7 +133,7 @@ export function CommendByListPage(props: CommendByListProps) {
 }
 
 /** An optional text that will be printed, such as the rules cited last time, stays in sight. */
-function DecisionFields({ form, award }: Pick<CommendByListProps, "award" | "form">) {
+function DecisionFields({ form, award }: Pick<DrawByListProps, "award" | "form">) {
   const messages = getListMessages(usePageContext().language, award);
   const { required = [], optional = [] } = Object.groupBy(Object.keys(form.fields), (name) =>
     form.fields[name]?.control.optional ? "optional" : "required",
