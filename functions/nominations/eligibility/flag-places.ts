@@ -4,6 +4,7 @@ import type { Cluster, Season } from "#schemas/registry/registry.ts";
 import { competesIn, hasGroupVotes, proposedAward, sharesYearPlaces } from "#schemas/rules/registry/cluster.rules.ts";
 import { hasLimitedPlaces } from "#schemas/rules/votes/rounds.rules.ts";
 import type { SessionSummary } from "#schemas/votes/session.ts";
+import { loadListedFlags } from "./listed-flags.ts";
 import type { FullGroup } from "./warnings.page.tsx";
 
 type Progress = Partial<Pick<Nomination, "blocResult" | "current" | "route">>;
@@ -17,16 +18,19 @@ const hasPlace = ({ blocResult, route = [], current }: Progress): boolean =>
  * does not count the places that an unfinished vote may give.
  */
 export async function findFullGroup(
-  deps: Pick<Deps, "nominations" | "registry" | "sessions">,
+  deps: Pick<Deps, "nominations" | "registry" | "sessions" | "submissions">,
   competitor: Competitor,
 ): Promise<FullGroup | undefined> {
   const competition = await findCompetition(deps, competitor);
   if (!competition) return undefined;
 
   const { season, group } = competition;
-  const placed = await loadPlacedNominations(deps, group.id, season);
+  const [placed, listed] = await Promise.all([
+    loadPlacedNominations(deps, group.id, season),
+    loadListedFlags(deps, season, [group]),
+  ]);
   const flagCount = placed.filter((one) => proposedAward(one) === one.award).length;
-  if (flagCount < season.flagsPerCluster) return undefined;
+  if (flagCount + listed.size < season.flagsPerCluster) return undefined;
 
   const meritCount = placed.length - flagCount;
   return { name: group.name, hasMeritPlace: meritCount < (season.meritsPerCluster ?? 0) };

@@ -31,6 +31,7 @@ const dependencies = [
   providers.publicUrl,
   providers.registry,
   providers.sessions,
+  providers.submissions,
   providers.uploadInbox,
 ];
 

@@ -1,6 +1,7 @@
 // @module-tag premerge
 
 import { afterEach, describe, expect, it } from "vitest";
+import { findFullGroup } from "#functions/nominations/eligibility/flag-places.ts";
 import { judgeLines } from "#functions/submissions/judge-paper.ts";
 import { findPlacesLeft } from "#functions/votes/session/open/places-left.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
@@ -59,6 +60,12 @@ describe("a bloc's vote after a list", () => {
     await start({ meritsPerCluster: undefined });
     await sendList([4, 5]);
     expect(await findPlacesLeft(deps, await deps.nominate(2))).toMatchObject({ isFull: true });
+  });
+
+  it("has no flag for a later dossier, whose writer is told so", async () => {
+    await start();
+    await sendList([4, 5]);
+    expect(await findFullGroup(deps, await deps.nominate(2))).toMatchObject({ name: "Khối thi đua số 1" });
   });
 });
 
