@@ -6,7 +6,7 @@ export const requestMessages = defineMessages({
     lead: "Tìm một người để gửi họ bản sao dữ liệu, hoặc xóa địa chỉ thư và số điện thoại của họ. Trước đó, hãy chắc rằng chính người ấy yêu cầu.",
     who: "Địa chỉ thư hoặc họ tên",
     unit: "Tên đơn vị",
-    unitHint: "Cần khi tìm theo họ tên.",
+    unitHint: "Cần khi tìm theo họ tên. Với người ngoài danh bạ, ghi tên Liên minh tỉnh đã lập danh sách.",
     find: "Tìm",
     errors: {
       email: "Địa chỉ thư chưa đúng dạng, ví dụ hoa@htx.vn",
@@ -53,7 +53,7 @@ export const requestMessages = defineMessages({
     lead: "Find a person to send them a copy of their data, or to erase their email address and phone number. First make sure that the request comes from them.",
     who: "Email address or name",
     unit: "Name of the unit",
-    unitHint: "Needed to search by name.",
+    unitHint: "Needed to search by name. For an outsider, give the provincial alliance that listed her.",
     find: "Find",
     errors: {
       email: "Enter an email address such as hoa@htx.vn",
