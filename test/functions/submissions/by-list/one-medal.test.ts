@@ -1,12 +1,14 @@
 // @module-tag premerge
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { nominatePeople } from "#functions/nominations/people-list/nominate-people.handler.ts";
 import { uploadPeopleList } from "#functions/nominations/people-list/upload-people-list.handler.ts";
 import { withRequestCache } from "#functions/platform/request-cache.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { RegistryFile } from "#schemas/registry/registry-file.ts";
 import { buildPeopleWorkbook, type PersonRow } from "#test/functions/nominations/people-list/people-list-fixture.ts";
 import { type SubmissionFixture, submissionFixture } from "#test/functions/submissions/submission-fixture.ts";
+import { anAcceptedFile } from "#test/support/a-nomination.ts";
 import { aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { paperSeason } from "#test/support/one-province.ts";
@@ -85,13 +87,17 @@ async function readTick(id: string, query = dossiersQuery) {
   return { text, isTicked: new RegExp(`value="${id}"[^>]*checked`, "u").test(html) };
 }
 
+function anOfficerOf(organisationId: string) {
+  const { person, seats } = signedInAs("hoa");
+  return { person, seats: [{ ...seats[0]!, organisationId }] };
+}
+
 async function uploadPeople(season: string, row: PersonRow = {}, organisationId = "lm-kon-tum") {
   const form = new URLSearchParams({ season, award: season === paperSeason.id ? medal : "MEDAL_COOP" });
   const bytes = await buildPeopleWorkbook([
     { nomineeName: name, position: "Giám đốc HTX", achievements: "Tốt.", ...row },
   ]);
-  const { person, seats } = signedInAs("hoa");
-  const request = aSignedInRequest({ person, seats: [{ ...seats[0]!, organisationId }] }, { method: "POST", form });
+  const request = aSignedInRequest(anOfficerOf(organisationId), { method: "POST", form });
   const readUpload = () => Promise.resolve({ outcome: "read", bytes, fields: form } as const);
   return parsePage(await uploadPeopleList(deps, { ...request, readUpload }));
 }
@@ -187,6 +193,44 @@ it("does not file a line whose holder appeared later, on another line's answer",
   await record("htx-po-ko");
 
   expect((await file(id)).state).toBe("drawn");
+});
+
+it.each([
+  ["drafted", {}],
+  ["submitted", { whichPerson: "Người khác" }],
+])("leaves a list of people %s if a holder appears after its drafting, with the answer %o", async (state, answer) => {
+  const list = (await uploadPeople("nam-2022", answer)).location!.split("/").at(-1)!;
+  const ask = (method: "GET" | "POST") =>
+    nominatePeople(deps, aSignedInRequest(anOfficerOf("lm-kon-tum"), { method, params: { list } }));
+  await ask("POST");
+  await ask("GET");
+  const papers = (["submission-letter", "achievement-report"] as const).map((slot) => anAcceptedFile(list, slot));
+  await deps.peopleLists.save((await deps.peopleLists.find(list))!, papers);
+  await file((await drawList(`${name}; htx-po-ko; Giám đốc`)).id);
+
+  const { text } = parsePage(await ask("POST"));
+  expect((await deps.peopleLists.find(list))!.state).toBe(state);
+  expect(text.includes(`${name} (HTX Pô Kô) đã có trong văn bản`)).toBe(state === "drafted");
+});
+
+it("files only one of two lists that name one man at the same instant", async () => {
+  const ids = [
+    (await drawList(`${name}; htx-khac; Chủ tịch`)).id!,
+    (await drawList(`${name}; htx-po-ko; Kế toán`)).id!,
+  ];
+  for (const id of ids) await deps.uploadScan(id, "submission-letter");
+
+  await Promise.all(ids.map((id) => deps.request("lan", id, { fields: { how: "scan" } })));
+  const papers = await Promise.all(ids.map((id) => deps.submissions.find(id)));
+  expect(papers.map((paper) => paper?.state).toSorted()).toEqual(["drawn", "issued"]);
+});
+
+it("describes a sent and an unsent paper each by its own state", async () => {
+  await file((await drawList(`${name}; htx-khac; Chủ tịch`)).id);
+  await drawList("Lê Thị Mơ; htx-khac; Kế toán");
+
+  const { html } = parsePage(await deps.request("lan", ""));
+  expect(new Set(html.match(/class="task-title" aria-describedby="[^"]+"/gu)).size).toBe(2);
 });
 
 it("keeps a ticked namesake when a paper is drawn again", async () => {
