@@ -287,7 +287,7 @@ describe("a conference", () => {
   });
 });
 
-it("records a bloc meeting's ranks alike for any attendance with a quorum and any order of nominees", () => {
+it("records a bloc meeting's ranks alike for any possible attendance and any order of nominees", () => {
   const season = { opens: "2022-01-01", flagsPerCluster: 1, meritsPerCluster: 2 };
   const entries = range(1, 3).map((number) => ({ ...aCandidate(number), visit: 2 }));
   const ranks = Object.fromEntries(entries.map(({ nominationId }, index) => [`rank-${nominationId}`, `${index + 1}`]));
@@ -299,9 +299,7 @@ it("records a bloc meeting's ranks alike for any attendance with a quorum and an
         toFormInput({ date: day, present: `${present}`, ...ranks }),
       );
       expect(values && toMeetingResult(values, choices).entries.map(({ name, rank }) => [name, rank])).toEqual(
-        present * 3 >= members * 2 && present <= members
-          ? entries.map(({ name }, index) => [name, index + 1])
-          : undefined,
+        present <= members ? entries.map(({ name }, index) => [name, index + 1]) : undefined,
       );
     }
 });
