@@ -3,11 +3,11 @@ import { buildMailsForOfficers, buildMailsForRevisers } from "#functions/nominat
 import { saveEdit, saveMove } from "#functions/nominations/lifecycle/save-nomination.ts";
 import { applyReassignment } from "#functions/nominations/stages/reassignment.rules.ts";
 import type { PendingStage } from "#functions/nominations/stages/waiting.rules.ts";
+import { withCouncilNote } from "#functions/nominations/turn/council-note.mails.ts";
 import { loadPressingOutlook } from "#functions/nominations/turn/load-turns.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { loadSuccessors } from "#functions/registry/organisations/load-successors.ts";
 import { awaitsCorrection, markUnitEnd, withUnitEnd } from "#functions/registry/organisations/mark-unit-end.ts";
-import { withCouncilNote } from "#functions/work/digest/council-notes.mails.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import type { Organisation } from "#schemas/registry/registry.ts";
 import { isBlocked } from "#schemas/rules/blocks.rules.ts";

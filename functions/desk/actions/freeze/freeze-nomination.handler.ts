@@ -11,6 +11,7 @@ import { activeFreeze, isFrozen } from "#functions/nominations/eligibility/freez
 import { unfrozenOwnerMail } from "#functions/nominations/eligibility/unfrozen.mails.ts";
 import { isListedIn } from "#functions/nominations/lifecycle/listing.rules.ts";
 import { refuseOwnCase } from "#functions/nominations/stages/refuse-own-case.ts";
+import { withCouncilNote } from "#functions/nominations/turn/council-note.mails.ts";
 import { loadPressingOutlook, loadStageTurn } from "#functions/nominations/turn/load-turns.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { audiences } from "#functions/platform/pure/audiences.ts";
@@ -19,7 +20,6 @@ import type { PageContext } from "#functions/platform/pure/page-context.ts";
 import { seeOther, htmlReply, type Reply } from "#functions/platform/reply.ts";
 import type { Deps } from "#functions/ports/deps.ts";
 import { page, type AuthorisedRequest } from "#functions/serving/page.ts";
-import { withCouncilNote } from "#functions/work/digest/council-notes.mails.ts";
 import { sendDailyDigestToHolders } from "#functions/work/digest/send-daily-digest.ts";
 import { getStageRule } from "#schemas/catalogue/stages.ts";
 import type { Mail } from "#schemas/messaging/mail.ts";

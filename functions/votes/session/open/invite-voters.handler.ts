@@ -1,4 +1,5 @@
 import * as providers from "#functions/adapters/providers.ts";
+import { withCouncilNote } from "#functions/nominations/turn/council-note.mails.ts";
 import { type DepsFrom, inject } from "#functions/platform/inject.ts";
 import { NotFound } from "#functions/platform/pure/errors.ts";
 import { mapInBatches } from "#functions/platform/pure/map-in-batches.ts";
@@ -9,6 +10,7 @@ import type { Mail } from "#schemas/messaging/mail.ts";
 import { routes } from "#schemas/routes/routes.ts";
 import { roundVoters } from "#schemas/rules/votes/rounds.rules.ts";
 import { InviteVotersInput, TaskTokenStepOutput } from "#schemas/runtime/steps.ts";
+import type { CouncilOutlook } from "#schemas/values/council-outlook.ts";
 import { toLocalDate } from "#schemas/values/dates.ts";
 import type { RoundExtension } from "#schemas/votes/session-actions.ts";
 import type { Session, Voter } from "#schemas/votes/session.ts";
@@ -19,6 +21,7 @@ import { seatHandoverMailId } from "../../seats/seats.mails.ts";
 import { findDeputyObstacle, isHandoverOfRound } from "../../seats/seats.rules.ts";
 import { updateSeating, loadMandates, loadRoundElectorate } from "../../seats/seats.ts";
 import { notifyLeftOut } from "../early/left-out.ts";
+import { loadVotersOutlook } from "../early/voters-last-day.ts";
 import { loadActingOpener, loadOverseerSeat } from "../find-session.ts";
 import { logDowntimeExtension } from "../manage/extend-for-downtime.ts";
 import { isVoteAtMeeting } from "../schedule.rules.ts";
@@ -149,8 +152,9 @@ function findRoundExtension({ extensions = [], round }: Session): NumberedExtens
 
 async function sendInvitations(deps: InviteDeps, session: Session, deputies: readonly Mandate[]): Promise<void> {
   const voters = await loadSeatedMembers(deps, session, roundVoters(session, session.round));
+  const council = await loadVotersOutlook(deps, session);
   const mails = await mapInBatches(voters, (voter) =>
-    buildInvitations(deps, session, voter, findDeputyOf(voter, deputies)),
+    buildInvitations(deps, session, voter, findDeputyOf(voter, deputies), council),
   );
   await deps.mailer.send(...mails.flat());
 }
@@ -164,13 +168,16 @@ async function buildInvitations(
   session: Session,
   voter: Voter,
   deputy: Mandate | undefined,
+  council: CouncilOutlook | undefined,
 ): Promise<Mail[]> {
   const toDeputy = deputy ? [buildDeputyInvitation({ publicUrl }, session, voter, deputy)] : [];
 
   const hasLinkFromHandover = await mailer.has(seatHandoverMailId(session, voter.personId));
   if (hasLinkFromHandover) return toDeputy;
 
-  const toMember = buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy);
+  const toMember = withCouncilNote(council, (note) =>
+    buildBallotInvitationMail(session, voter, ballotUrlTemplate(publicUrl), deputy, note),
+  );
   return [...toDeputy, { ...toMember, link: buildBallotLink(session, voter) }];
 }
 

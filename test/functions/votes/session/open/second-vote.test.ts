@@ -15,7 +15,7 @@ import { endOfDay } from "#schemas/values/dates.ts";
 import { deskSeat } from "#schemas/work/obligation.ts";
 import { voteFixture } from "#test/functions/votes/vote-fixture.ts";
 import { aNominationInStage } from "#test/support/a-nomination.ts";
-import { aSignedInRequest } from "#test/support/a-request.ts";
+import { aBallotRequest, aSignedInRequest } from "#test/support/a-request.ts";
 import { anId } from "#test/support/a-session.ts";
 import { sweepLater } from "#test/support/cut-off.ts";
 import { parsePage } from "#test/support/page-reader.ts";
@@ -224,4 +224,20 @@ it("warns on the preview of a cluster's vote that would open after the cutoff", 
   await deps.nominate(1, "kon-tum");
   const days = { opensDate: "18/10/2022", opensTime: "08:00", date: "18/10/2022" };
   expect(await readPreview(leader, "cluster", days)).toMatch(/Không kịp họp Hội đồng.*chậm nhất ngày 17\/10\/2022/su);
+});
+
+it.each([
+  ["2022-10-17", false],
+  ["2022-10-18", true],
+])("tells a cluster's members their last day for the council, if their vote closes on %s: %s", async (date, isTold) => {
+  await startSeason();
+  await deps.nominate(1, "kon-tum");
+  await deps.open(1, { date });
+  await deps.steps.invite({ sessionId: anId("s", 1), round: 1, taskToken: "token" });
+
+  const invitation = deps.mails.find(({ kind, to }) => kind === "ballot-asked" && to.personId === leader)!;
+  const ballot = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken(leader))));
+  const lastDay = /bình xét xong\s+chậm\s+nhất\s+ngày\s+17\/10\/2022/u;
+  expect([lastDay.test(invitation.text), lastDay.test(ballot.text)]).toEqual([isTold, isTold]);
+  expect(invitation.subject.includes("để kịp họp Hội đồng")).toBe(isTold);
 });
