@@ -237,7 +237,7 @@ it.each([
 
   const invitation = deps.mails.find(({ kind, to }) => kind === "ballot-asked" && to.personId === leader)!;
   const ballot = parsePage(await deps.ballotRoute(aBallotRequest(deps.ballotToken(leader))));
-  const lastDay = /bình xét xong\s+chậm\s+nhất\s+ngày\s+17\/10\/2022/u;
+  const lastDay = /bình\s+xét\s+xong\s+chậm\s+nhất\s+ngày\s+17\/10\/2022/u;
   expect([lastDay.test(invitation.text), lastDay.test(ballot.text)]).toEqual([isTold, isTold]);
   expect(invitation.subject.includes("để kịp họp Hội đồng")).toBe(isTold);
 });
