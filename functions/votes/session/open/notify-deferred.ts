@@ -17,6 +17,7 @@ export async function notifyDeferredNominations(
 ): Promise<void> {
   const nominees = session.keptBack?.nominees ?? [];
   if (nominees.length === 0) return;
+
   const { sessions, summaries } = await deps.sessions.listByBody(
     session,
     (other) => other.state !== "cancelled" && openedAt(other) > openedAt(session),
@@ -24,12 +25,14 @@ export async function notifyDeferredNominations(
   const inLaterSession = new Set(
     sessions.flatMap(({ candidates }) => candidates.map(({ nominationId }) => nominationId)),
   );
+
   const ids = nominees.map(({ nominationId }) => nominationId).filter((id) => !inLaterSession.has(id));
   const found = ids.length === 0 ? [] : await deps.nominations.findMany(ids);
   const stillWaiting = found.filter(
     ({ state, route, current }) =>
       state === "in-stage" && route[current]?.name === voteStageForBody({ kind: session.body }),
   );
+
   const mails = await mapInBatches(stillWaiting, (nomination) => {
     const keeper = findFirstKeeper(nomination, session, summaries);
     return buildMailsForOfficers(deps, nomination, (facts) => buildDeferredMail(facts, keeper));
