@@ -29,8 +29,8 @@ export async function loadBlockedWork(
   return markCut(work, ids.length > maxRows.blocked);
 }
 
-/** More whole nominations could exceed a home page's budget. */
-const maxObjectedRead = 15;
+/** With the desk's full queues, more would overflow a batch of 100 keys, and so her home page's budget. */
+const maxObjectedRead = 5;
 
 /**
  * For one person's tasks, it reads only the first nominations, which give the council's day, and those that may be
