@@ -1,7 +1,7 @@
 import { Notice } from "#functions/platform/components/notice.tsx";
 import { usePageContext } from "#functions/platform/components/use-page-context.ts";
 import { routes } from "#schemas/routes/routes.ts";
-import type { MemberGaps } from "../submit/member-gaps.ts";
+import type { MemberGaps } from "../submit/member-gaps.rules.ts";
 import { memberGapMessages } from "./member-gaps.messages.ts";
 
 /** Names the members whom the list will leave behind, and counts those of whom that is not known. */

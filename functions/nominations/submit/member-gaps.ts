@@ -2,15 +2,10 @@ import type { Deps } from "#functions/ports/deps.ts";
 import type { Nomination } from "#schemas/nominations/nomination.ts";
 import { mayHaveEvent } from "#schemas/rules/history-summary.rules.ts";
 import { listUnfinishedPapers } from "../documents/pages/list.rules.ts";
-
-/** The drafts of a list that have papers of their own. A gap in one of those keeps its draft from being submitted. */
-export type MemberGaps = Readonly<Record<"whole" | "withGap" | "unchecked", readonly Nomination[]>>;
+import { mayHaveOwnPapers, type MemberGaps } from "./member-gaps.rules.ts";
 
 /** Each costs one of the page's requests, and a list may have a thousand members. */
 const maxCheckedMembers = 5;
-
-export const mayHaveOwnPapers = (member: Nomination): boolean =>
-  mayHaveEvent(member, ["file-accepted", "file-refused"]);
 
 /** Looks for recorded gaps in the likeliest drafts: those that had a file refused, and then the latest changed. */
 export async function loadMemberGaps(
