@@ -42,10 +42,12 @@ function withoutTitles(released: Record<string, unknown>) {
   return { ...released, ...(timeline && { timeline: timeline.map(({ title: _title, ...entry }) => entry) }) };
 }
 
-/** Releases before 0.21.0 named a stage after one department. */
-const withOfficeRenamed = (released: Record<string, unknown>) =>
+/** Releases before 0.21.0 named a stage after one department, and those before 0.23.0 another after the chairman. */
+const withStagesRenamed = (released: Record<string, unknown>) =>
   JSON.parse(
-    JSON.stringify(released).replaceAll("Bước: Ban Tổ chức cán bộ", "Bước: Ban phụ trách khen thưởng"),
+    JSON.stringify(released)
+      .replaceAll("Bước: Ban Tổ chức cán bộ", "Bước: Ban phụ trách khen thưởng")
+      .replaceAll("Bước: Chủ tịch ký quyết định", "Bước: Soạn và ký quyết định"),
   ) as object;
 
 /** Earlier releases gave a nomination with an objection its stage's deadline, and not that of the desk's answer. */
@@ -91,7 +93,7 @@ export function itContinues({
       const hasOtherDue = isInOffice || mayMove || isInVote || hasOwnDue || isProofread;
       const expected = withoutTitles(hasOtherDue ? undated : facts);
       expect(answer).toMatchObject({
-        ...withQueuedMailsSent(withOfficeRenamed(expected)),
+        ...withQueuedMailsSent(withStagesRenamed(expected)),
         ...correctHolder(facts, answer),
         ...correctObjected(upgraded, id),
       });
