@@ -43,7 +43,7 @@ const hasDecided = (vote: Session): boolean => vote.state === "announced" && !is
 async function isDossierVotedOnAgain({ nominations, sessions }: RepeatDeps, id: string, at: Instant): Promise<boolean> {
   const nomination = await nominations.find(id);
   if (!nomination) return false;
-  // A dossier's time starts anew when it leaves the vote.
+  // Leaving the vote resets `since`.
   if (nomination.since > at) return true;
 
   const running = await sessions.listInProgress([{ seasonId: nomination.seasonId, body: "council" }]);
